@@ -122,7 +122,8 @@ fn read_nodes(
     let PlatformResults { manifests, other_files, .. } = platforms;
 
     // Containers come before hosts: a file that a container mounts or runs is not also run on a host.
-    let mut containers = container::read(reader, model, 0);
+    let first_deployment = 0;
+    let mut containers = container::read(reader, model, first_deployment);
     kubernetes::log_used_files(reader, model, &manifests.objects);
 
     server_files.compare_with_containers(reader, model);

@@ -11,7 +11,7 @@ use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::source::role_of;
 
 /// The keywords of the commands that rules and doubts search for. A step in a YAML file is only parsed if it contains one.
-const SIGNS: [&[&str]; 5] = [
+const COMMAND_KEYWORDS: [&[&str]; 5] = [
     // Edits to configuration files.
     &[".properties", "perl ", "sed ", "yq "],
     // Owners and permissions.
@@ -33,8 +33,8 @@ const SIGNS: [&[&str]; 5] = [
     &["add-controller", "kafka-configs", "kafka-topics", "keytool", "source ", "xargs"],
 ];
 
-/// The keywords that are searched for in addition to [`SIGNS`] if there is a Kubernetes deployment.
-const KUBERNETES_SIGNS: [&str; 4] = ["helm ", "kubectl", "kustomize ", "oc "];
+/// The keywords that are searched for in addition to [`COMMAND_KEYWORDS`] if there is a Kubernetes deployment.
+const KUBERNETES_KEYWORDS: [&str; 4] = ["helm ", "kubectl", "kustomize ", "oc "];
 
 /// Stores the list of commands in `model`, along with the commands in CI jobs that start a Compose project.
 pub(crate) fn add_to_model(reader: &Reader<'_>, model: &mut Model) {
@@ -67,9 +67,9 @@ fn script_commands(reader: &Reader<'_>, model: &Model) -> Vec<(CommandOrigin, Ar
 
 /// Adds the steps that contain a keyword, from all YAML files that are not part of a Compose project.
 fn add_yaml_steps(reader: &Reader<'_>, model: &Model, commands: &mut Vec<(CommandOrigin, Arc<Script>)>) {
-    let mut all_signs = SIGNS.concat();
+    let mut all_keywords = COMMAND_KEYWORDS.concat();
     if model.deployments.iter().any(Deployment::is_kubernetes) {
-        all_signs.extend(KUBERNETES_SIGNS);
+        all_keywords.extend(KUBERNETES_KEYWORDS);
     }
 
     let projects =
@@ -83,24 +83,25 @@ fn add_yaml_steps(reader: &Reader<'_>, model: &Model, commands: &mut Vec<(Comman
 
         // A command in a Kubernetes manifest only affects its own pod, unless it calls the API with kubectl.
         let is_manifest = reader.mentions(file, &["\nkind:"]) && reader.mentions(file, &["\nmetadata:"]);
-        let signs = if is_manifest { &["kubectl"] } else { all_signs.as_slice() };
-        let signs_in_file =
-            Vec::from_iter(signs.iter().copied().filter(|sign| contains_sign(reader, file, sign)));
-        commands.extend(reader.steps_mentioning(file, &signs_in_file, &|_| true));
+        let keywords = if is_manifest { &["kubectl"] } else { all_keywords.as_slice() };
+        let keywords_in_file = Vec::from_iter(
+            keywords.iter().copied().filter(|keyword| contains_keyword(reader, file, keyword)),
+        );
+        commands.extend(reader.steps_mentioning(file, &keywords_in_file, &|_| true));
     }
 }
 
-/// Returns `true` if `file` contains `sign`. A sign that often ends other words, as `sed ` ends `Licensed `, must start a word.
-fn contains_sign(reader: &Reader<'_>, file: FileId, sign: &str) -> bool {
-    if !reader.mentions(file, &[sign]) {
+/// Returns `true` if `file` contains `keyword`. A keyword that often ends other words, as `sed ` ends `Licensed `, must start a word.
+fn contains_keyword(reader: &Reader<'_>, file: FileId, keyword: &str) -> bool {
+    if !reader.mentions(file, &[keyword]) {
         return false;
     }
-    if !matches!(sign, "oc " | "sed " | "source ") {
+    if !matches!(keyword, "oc " | "sed " | "source ") {
         return true;
     }
 
     let text = reader.sources.file(file).bytes();
-    memchr::memmem::find_iter(text, sign).any(|offset| is_word_start(text, offset))
+    memchr::memmem::find_iter(text, keyword).any(|offset| is_word_start(text, offset))
 }
 
 /// Returns `true` if no letter precedes `offset` in `text`.

@@ -10,7 +10,9 @@ use kraftlint_model::scripts::deploy_routines::{DataRemoval, DeployRoutine, Node
 /// The budget that comparing two commands costs.
 const COST_PER_COMPARISON: usize = 20;
 
-/// Returns `routine` as a deploy of the node, or `None` if it does not leave the node running.
+/// Returns `routine` as a deploy of the node, or `None` if it does not leave the node running or the budget runs out.
+///
+/// A routine that starts no node is only a deploy if it is named like one.
 pub(super) fn summarise_deploy(node_steps: &NodeSteps<'_>, routine: &Routine) -> Option<DeployRoutine> {
     let starts = node_steps.starts();
     // Deleting a topic needs no restart, so a name such as `deploy-topics.sh` is enough.

@@ -104,13 +104,15 @@ struct EngineCall<'c> {
 impl<'c> EngineCall<'c> {
     /// Parses a command that runs Docker or Podman, directly or through `xargs`.
     fn parse(command: &'c Command) -> Option<EngineCall<'c>> {
-        let bare = UnwrappedCommand::new(command);
-        let words = if bare.name() == "xargs" {
-            let program =
-                bare.arguments.iter().position(|word| matches!(word.text.as_str(), "docker" | "podman"))?;
-            bare.arguments.get(program + 1..)?
-        } else if bare.runs_containers() {
-            bare.arguments
+        let unwrapped = UnwrappedCommand::new(command);
+        let words = if unwrapped.name() == "xargs" {
+            let program = unwrapped
+                .arguments
+                .iter()
+                .position(|word| matches!(word.text.as_str(), "docker" | "podman"))?;
+            unwrapped.arguments.get(program + 1..)?
+        } else if unwrapped.runs_containers() {
+            unwrapped.arguments
         } else {
             return None;
         };

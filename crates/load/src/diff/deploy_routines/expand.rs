@@ -14,6 +14,8 @@ use kraftlint_model::scripts::commands::CommandOrigin;
 const COST_PER_BYTE: usize = 2;
 
 /// Returns a copy of `routine` with its commands in execution order. `arguments` are those of a script, if they are known.
+///
+/// A script keeps its default parse if expanding it would lose a Docker variable, or exceed the budget.
 pub(super) fn expand_routine(
     cx: &DeployContext<'_>,
     routine: &Routine,

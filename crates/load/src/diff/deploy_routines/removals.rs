@@ -54,7 +54,9 @@ impl RemovalFinder<'_> {
 
     /// Returns `true` if the step runs before `start` as part of a normal deploy.
     ///
-    /// A deletion with a branch of its own only runs on request, as for an option `--reset`.
+    /// A deletion in a test stage, or in a branch that `start` is not in, does not count: it only runs on request, as for `--reset`.
+    /// The exception is a Compose command in the same function, loop or branch as `start`, as in `is_running && docker compose down -v`
+    /// followed by `docker compose up`.
     fn runs_before(&self, start: &StartStep<'_>) -> bool {
         if start.index <= self.step_index {
             return false;
@@ -191,6 +193,9 @@ impl RemovalFinder<'_> {
     }
 
     /// Returns `true` if a directory is in a volume that belongs to the Compose project, unlike an external one.
+    ///
+    /// That is so if Docker creates the volume empty, or if Compose names it after the project. A volume with both a fixed name and
+    /// `driver_opts` or another driver is treated like an external one.
     fn is_in_project_volume(&self, dir: &DataDir<'_>) -> bool {
         let Some(MountSource::Volume(key)) = dir.mount.map(|mount| &mount.source) else { return false };
         if !matches!(dir.disk, Disk::Volume(_)) {

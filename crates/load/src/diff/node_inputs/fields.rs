@@ -71,7 +71,7 @@ pub(super) fn to_parts(
     parts
 }
 
-/// Adds the [`CONTAINER_DEFINITION_PART`] part: the `words` that the platform compares to decide whether to recreate a container.
+/// Adds the [`CONTAINER_DEFINITION_PART`]: the `words` that the platform compares to decide whether to recreate a container.
 pub(super) fn add_definition(words: Vec<Text>, parts: &mut InputParts) {
     InputSubject::Definition(CONTAINER_DEFINITION_PART)
         .add_to(parts, InputPart::new(InputContent::Values(words), TakesEffect::Restart));

@@ -65,8 +65,8 @@ fn read_state(loaded: &mut LoadedModel, folder: &StateFolder) -> ClusterState {
 /// Returns the note that says whether a file of the state was used, and if not, why.
 fn file_note(file: FileId, state: &ClusterState, sources: &Sources) -> FileNote {
     let flaw = state.flaws.iter().find(|flaw| flaw.span.file == file);
-    let what = flaw.map_or("saved state".to_owned(), |flaw| format!("it {}", flaw.description));
-    FileNote { path: sources.name(file).to_owned(), is_used: flaw.is_none(), description: what }
+    let description = flaw.map_or("saved state".to_owned(), |flaw| format!("it {}", flaw.description));
+    FileNote { path: sources.name(file).to_owned(), is_used: flaw.is_none(), description }
 }
 
 /// Returns the successor of the cluster that owned a state in the `earlier` revision, or `None` if no cluster owned it.

@@ -1,4 +1,5 @@
-//! Finds doubts in source code, templates and the files of other programs. These files are searched as text, not parsed.
+//! Finds what source code, templates and the files of other programs may do to a cluster: format storage, add ACLs, create topics,
+//! forward ports, or name a Service. These files are searched as text, not parsed.
 
 use super::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::shared::files::reader::contains_any_word;
@@ -28,16 +29,15 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
 fn find_format_commands(collector: &mut DoubtCollector<'_>) {
     let (search, nodes) = (collector.search, &collector.model.nodes);
     // The scripts of known images format the storage themselves.
-    if !nodes
-        .iter()
-        .any(|node| node.format_calls.is_empty() && (node.process.is_none() || node.built_image.is_some()))
-    {
+    let lacks_format_command =
+        |node: &Node| node.format_calls.is_empty() && (node.process.is_none() || node.built_image.is_some());
+    if !nodes.iter().any(lacks_format_command) {
         return;
     }
-    let known: HashSet<FileId> =
+    let files_with_known_formats: HashSet<FileId> =
         nodes.iter().flat_map(|node| &node.format_calls).map(|format| format.tool.file).collect();
     for place in FORMAT_CALLS.iter().flat_map(|call| search.find_uses(call)) {
-        if !known.contains(&place.file) {
+        if !files_with_known_formats.contains(&place.file) {
             collector.add(
                 DoubtReach::All,
                 DoubtCause::Code.may_change(DoubtAspect::Files, place).with_subject(Some("meta.properties")),
@@ -48,14 +48,14 @@ fn find_format_commands(collector: &mut DoubtCollector<'_>) {
 
 /// Opens the guides that add ACLs, so that the search covers them. ACLs are added once by hand, so the command is often only in a
 /// README.
-pub(super) fn open_instructions(reader: &mut Reader<'_>, model: &Model) {
+pub(super) fn open_acl_guides(reader: &mut Reader<'_>, model: &Model) {
     if !has_authorizer(model) {
         return;
     }
     for name in reader.files.listed(&|name| name.ends_with(".md") || name.starts_with("README")) {
-        let grants =
+        let grants_access =
             reader.content(&name).is_ok_and(|text| contains_any_word(text.bytes(), &["--allow-principal"]));
-        if grants && !reader.files.is_ignored(&name) {
+        if grants_access && !reader.files.is_ignored(&name) {
             _ = reader.open(&name);
         }
     }
@@ -81,11 +81,11 @@ fn find_acl_grants(collector: &mut DoubtCollector<'_>) {
     grants.dedup_by_key(|place| place.file);
     for grant in grants {
         let doubt = DoubtCause::Code.may_change(DoubtAspect::Rights, grant);
-        let Some(in_file) = principals.get(&grant.file) else {
+        let Some(principals_in_file) = principals.get(&grant.file) else {
             collector.add(DoubtReach::All, doubt);
             continue;
         };
-        for principal in in_file {
+        for principal in principals_in_file {
             // The name is empty for `User:*` and `User:$NAME`, which may be any user.
             let user = search.name_at(principal.file, principal.end);
             collector.add(DoubtReach::All, doubt.clone().with_subject((!user.is_empty()).then_some(&user)));
@@ -131,11 +131,11 @@ fn disables_auto_creation(node: &Node) -> bool {
 /// Returns each `--create` in a file that also has `--topic`, but from which no topic was read, such as a playbook or a program.
 fn unread_create_options(search: &NameSearch<'_>) -> Vec<Span> {
     let sources = &search.reader.sources;
-    let read: HashSet<_> =
+    let files_with_topics: HashSet<_> =
         search.model.topics.iter().map(|topic| sources.template_of(topic.span.file)).collect();
     let with_topic_option = search.files_using(&["--topic"]);
     search.find_uses_where("--create", |option| {
-        !read.contains(&sources.template_of(option.file))
+        !files_with_topics.contains(&sources.template_of(option.file))
             && search.name_at(option.file, option.start) == "--create"
             && with_topic_option.contains(sources.name(option.file))
     })
@@ -166,9 +166,14 @@ fn loopback_upstream_port(directive: &str) -> Option<&str> {
 
 /// Finds the Services with unknown names: a template fills in the name, or the release of Bitnami's chart has no known name.
 fn find_unnamed_services(collector: &mut DoubtCollector<'_>) {
-    let names = collector.model.kubernetes().flat_map(|all| &all.services).map(|service| &service.name);
-    let releases =
-        collector.model.bitnami_releases.iter().filter(|one| one.has_unknown_name).map(|one| one.place);
+    let names =
+        collector.model.kubernetes().flat_map(|kubernetes| &kubernetes.services).map(|service| &service.name);
+    let releases = collector
+        .model
+        .bitnami_releases
+        .iter()
+        .filter(|release| release.has_unknown_name)
+        .map(|release| release.place);
     for place in names.filter(|name| name.known_str().is_none()).map(Text::span).chain(releases) {
         collector.add(DoubtReach::Pods, DoubtCause::Code.may_change(DoubtAspect::Names, place));
     }

@@ -1,4 +1,4 @@
-//! The input of the functions that find doubts, and the doubts found so far.
+//! Collects the doubts that the finders raise, and attaches each to the nodes that it applies to.
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -13,6 +13,7 @@ use kraftlint_model::uncertainty::doubts::{CLUSTER_CRITICAL_KEYS, DoubtTarget, D
 pub(super) use kraftlint_model::uncertainty::doubts::{Doubt, DoubtCause};
 use kraftlint_reading::budget::Budget;
 
+/// The state that all finders share. It decides which nodes a doubt applies to, and drops duplicates.
 pub(super) struct DoubtCollector<'a> {
     pub(super) reader: &'a Reader<'a>,
     pub(super) model: &'a Model,
@@ -37,12 +38,15 @@ impl<'a> DoubtCollector<'a> {
     pub(super) fn add(&mut self, reach: DoubtReach, doubt: Doubt) {
         let Some(place) = doubt.place else { return };
         if doubt.cause.is_likely() {
-            return self.likely.push((reach, doubt));
+            self.likely.push((reach, doubt));
+            return;
         }
         let setup = self.model.setup(self.source_path(place));
-        if self.is_edit_in_test(&doubt)
-            || !self.recorded.insert((setup, reach.clone(), Doubt { place: None, ..doubt.clone() }))
-        {
+        if self.is_edit_in_test(&doubt) {
+            return;
+        }
+        let is_new = self.recorded.insert((setup, reach.clone(), Doubt { place: None, ..doubt.clone() }));
+        if !is_new {
             return;
         }
 
@@ -83,8 +87,10 @@ impl<'a> DoubtCollector<'a> {
     /// Returns `true` if `name` is the name of the node's file or workload. A Swarm stack or a Helm release adds a prefix to the
     /// workload's name, as in `prod_kafka`.
     pub(super) fn has_name(&self, node: &Node, name: &str) -> bool {
-        let prefix =
-            self.model.process_of(node).and_then(|own| name.strip_suffix(own.workload().name.as_str()));
+        let prefix = self
+            .model
+            .process_of(node)
+            .and_then(|process| name.strip_suffix(process.workload().name.as_str()));
         prefix.is_some_and(|prefix| prefix.is_empty() || prefix.ends_with(['-', '_']))
             || path::file_name(self.source_path(node.anchor)) == name
     }
@@ -112,15 +118,15 @@ impl<'a> DoubtCollector<'a> {
 
 /// Returns each of the [`CLUSTER_CRITICAL_KEYS`] that a node has, paired with each file that contributes to the setting.
 fn followed_keys(model: &Model, sources: &Sources) -> HashSet<(FileId, &'static str)> {
-    let mut all = HashSet::default();
+    let mut keys_by_file = HashSet::default();
     for node in &model.nodes {
         for key in CLUSTER_CRITICAL_KEYS {
             let Some(setting) = node.settings.get(key) else { continue };
             let written = [setting.name.span()].into_iter().chain(setting.value.slice().spans());
             let places = written.chain(setting.overridden.iter().copied());
-            all.extend(places.map(|place| (sources.origin(place).file, key)));
+            keys_by_file.extend(places.map(|place| (sources.origin(place).file, key)));
         }
-        all.extend(node.cluster_ids.iter().map(|id| (sources.origin(id.span).file, "cluster.id")));
+        keys_by_file.extend(node.cluster_ids.iter().map(|id| (sources.origin(id.span).file, "cluster.id")));
     }
-    all
+    keys_by_file
 }

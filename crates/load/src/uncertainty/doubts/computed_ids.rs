@@ -22,13 +22,14 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
 /// Returns the place of a format command in a second file that may give a node outside containers another id. Only the first
 /// command is checked, but it is unknown which file runs first.
 fn second_id_on_host(node: &Node) -> Option<Span> {
+    // A saved `meta.properties` shows which id the node has.
     if node.process.is_some() || node.host.is_some() || !node.meta_properties.is_empty() {
         return None;
     }
     let mut ids = node.cluster_ids.iter().filter(|id| id.source == IdSource::Format);
     let first = ids.next()?;
     let differs = |other: &NodeClusterId| match (&first.value, &other.value) {
-        (IdValue::Known(one), IdValue::Known(other)) => one.as_str() != other.as_str(),
+        (IdValue::Known(first_id), IdValue::Known(other)) => first_id.as_str() != other.as_str(),
         _ => true,
     };
     ids.find(|other| other.span.file != first.span.file && differs(other)).map(|other| other.span)
@@ -42,9 +43,10 @@ fn second_id_in_container(node: &Node) -> Option<Span> {
         return None;
     }
     let first = node.cluster_ids.iter().find(|id| id.source == IdSource::Format)?;
-    let IdValue::Known(compared) = &first.value else { return None };
-    let differs = |id: &&NodeClusterId| !matches!(&id.value, IdValue::Known(other) if other.as_str() == compared.as_str());
-    node.cluster_ids.iter().filter(|id| id.source != IdSource::Image).find(differs).map(|_| first.span)
+    let IdValue::Known(first_id) = &first.value else { return None };
+    let differs = |id: &NodeClusterId| !matches!(&id.value, IdValue::Known(other) if other.as_str() == first_id.as_str());
+    let has_other_id = node.cluster_ids.iter().filter(|id| id.source != IdSource::Image).any(differs);
+    has_other_id.then_some(first.span)
 }
 
 /// Returns `true` if the id in a variable may be different in each container.
@@ -52,6 +54,7 @@ fn is_computed(sources: &Sources, process: &Process, id: &NodeClusterId) -> bool
     match &id.value {
         // Swarm fills in `{{.Task.Slot}}` for each container.
         IdValue::Known(text) => text.as_str().contains("{{"),
+        // A container's own commands may compute any id, and Kubernetes' `fieldRef` reads a field of each pod.
         IdValue::Unknown => !is_passed_in(process, id.span) || sources.text(id.span).contains("fieldRef"),
         IdValue::Random => false,
     }

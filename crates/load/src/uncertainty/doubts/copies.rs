@@ -31,7 +31,7 @@ fn find_per_machine_workloads(collector: &mut DoubtCollector<'_>) {
                 .filter(|file| {
                     *mentions_global.entry(*file).or_insert_with(|| reader.mentions(*file, &["global"]))
                 })
-                .find_map(|file| global_mode(&reader.yaml(file), process.name.as_str()))
+                .find_map(|file| unpinned_global_mode(&reader.yaml(file), process.name.as_str()))
         };
         if let Some(place) = place {
             collector.add_to_node(node, DoubtCause::EachMachine.may_change(DoubtAspect::Count, place));
@@ -40,7 +40,7 @@ fn find_per_machine_workloads(collector: &mut DoubtCollector<'_>) {
 }
 
 /// Returns the place of the service's `mode: global`, unless a constraint such as `node.hostname == a` pins it to one machine.
-fn global_mode(tree: &YamlTree, service: &str) -> Option<Span> {
+fn unpinned_global_mode(tree: &YamlTree, service: &str) -> Option<Span> {
     let deploy = node_at_path(tree, *tree.documents().first()?, &["services", service, "deploy"])?;
     let mode = node_at_path(tree, deploy, &["mode"]).filter(|mode| tree.str(*mode) == Some("global"))?;
 

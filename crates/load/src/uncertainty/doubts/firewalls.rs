@@ -102,7 +102,9 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
                 collector.add(DoubtReach::BareMachines, firewall_doubt(line).with_subject(port.as_deref()));
             }
         }
-        if let Some(place) = first_sign(reader, file, &FRONTEND_COMMANDS).or_else(|| first_sign(reader, file, &FRONTEND_MODULES))
+        let frontend_use = first_sign(reader, file, &FRONTEND_COMMANDS)
+            .or_else(|| first_sign(reader, file, &FRONTEND_MODULES));
+        if let Some(place) = frontend_use
             // `is_evaluated` has the same result for all scripts of a setup, and for all of its playbooks.
             && seen_setups.insert((model.setup(collector.source_path(place)), is_playbook(collector, place)))
             && !is_evaluated(collector, place)
@@ -138,6 +140,7 @@ fn blocking_filter_rule(reader: &Reader<'_>, file: FileId) -> Option<Span> {
     first_sign(reader, file, &BLOCKING_VERDICTS)
 }
 
+/// A port that a `ufw deny` or `ufw reject` command blocks.
 struct DeniedPort {
     line: Span,
     /// `None` means any port. It is used for a range such as `9092:9094`, and for the ports beyond the limit.
@@ -147,7 +150,8 @@ struct DeniedPort {
 /// Returns the ports in `ufw deny` and `ufw reject` commands. These rules take effect as soon as somebody enables ufw.
 fn denied_ports(reader: &Reader<'_>, file: FileId) -> Vec<DeniedPort> {
     const MAX_PORTS: usize = 16;
-    let (code, mut found) = (reader.code(file), Vec::new());
+    let code = reader.code(file);
+    let mut denied = Vec::new();
     for line in code.slice().split(b'\n').filter(|line| line.as_str().contains("ufw ")) {
         let words = line.as_str().split([' ', ',', '/']);
         let mut from_verb = words.skip_while(|word| !matches!(*word, "deny" | "reject")).peekable();
@@ -155,12 +159,16 @@ fn denied_ports(reader: &Reader<'_>, file: FileId) -> Vec<DeniedPort> {
             continue;
         }
         for word in from_verb.filter(|word| word.split(':').all(|port| port.parse::<u16>().is_ok())) {
-            let is_named = !word.contains(':') && found.len() < MAX_PORTS;
-            found.push(DeniedPort { line: line.trim().span(), port: is_named.then(|| word.to_owned()) });
+            let is_listed_individually = !word.contains(':') && denied.len() < MAX_PORTS;
+            denied.push(DeniedPort {
+                line: line.trim().span(),
+                port: is_listed_individually.then(|| word.to_owned()),
+            });
         }
     }
-    found.truncate(MAX_PORTS + 1);
-    found
+    // One entry beyond the limit is kept, because it stands for any port.
+    denied.truncate(MAX_PORTS + 1);
+    denied
 }
 
 /// Returns `true` if kraftlint has evaluated ufw or firewalld for a node near `place`.
@@ -180,8 +188,8 @@ fn is_playbook(collector: &DoubtCollector<'_>, place: Span) -> bool {
 
 /// Returns the place of the first of `signs` that occurs in the file, outside comments and messages.
 fn first_sign(reader: &Reader<'_>, file: FileId, signs: &[&str]) -> Option<Span> {
-    let mut named = signs.iter().filter(|sign| reader.mentions(file, &[sign]));
-    named.find_map(|sign| {
+    let mut mentioned_signs = signs.iter().filter(|sign| reader.mentions(file, &[sign]));
+    mentioned_signs.find_map(|sign| {
         let start = reader.code(file).as_str().find(sign)?;
         Some(Span::new(file, start..start + sign.len()))
     })

@@ -1,4 +1,4 @@
-//! Finds the [`CLUSTER_CRITICAL_KEYS`] of the six checks in a text, written as a property or as a variable.
+//! Finds the [`CLUSTER_CRITICAL_KEYS`] in a text, written as a property or as a variable.
 
 use std::ops::Range;
 
@@ -15,40 +15,45 @@ pub(super) const SIGNS: [&str; 6] =
 /// Returns each key that occurs in `text`, with the range of its first occurrence.
 pub(super) fn named_in(text: &str) -> Vec<(&'static str, Range<usize>)> {
     let normalised = text.to_ascii_lowercase().replace('_', ".");
-    let first = |key: &'static str| {
+    let mut keys = Vec::new();
+    for key in CLUSTER_CRITICAL_KEYS {
         let mut places = memmem::find_iter(normalised.as_bytes(), key).map(|start| start..start + key.len());
-        Some((key, places.find(|place| is_key(text, &normalised, place) == Some(true))?))
-    };
-    CLUSTER_CRITICAL_KEYS.into_iter().filter_map(first).collect()
+        if let Some(place) = places.find(|place| is_key(text, &normalised, place)) {
+            keys.push((key, place));
+        }
+    }
+    keys
 }
 
-/// Returns whether the match at `place` is Kafka's key, and not a similar name. `normalised` is `text` in lower case, with `.` for `_`.
-/// Returns `None` if `place` is not a valid range.
-fn is_key(text: &str, normalised: &str, place: &Range<usize>) -> Option<bool> {
-    let (before, after) = (normalised.get(..place.start)?, normalised.get(place.end..)?);
+/// Returns `true` if the match at `place` is Kafka's key, and not a similar name. `normalised` is `text` in lower case, with `.` for `_`.
+fn is_key(text: &str, normalised: &str, place: &Range<usize>) -> bool {
+    let (Some(before), Some(after)) = (normalised.get(..place.start), normalised.get(place.end..)) else {
+        return false;
+    };
     // The name goes on, as in `node.id.file`.
     if after.strip_prefix('.').unwrap_or(after).starts_with(char::is_alphanumeric) {
-        return Some(false);
+        return false;
     }
     // `$KAFKA_NODE_ID` and `{{ kafka_node_id }}` only read a value.
-    let lead = before.trim_end_matches(|c: char| c.is_ascii_alphanumeric() || c == '.');
-    if ["$", "${", "{{", "{{ "].iter().any(|sign| lead.ends_with(sign)) {
-        return Some(false);
+    let before_name = before.trim_end_matches(|c: char| c.is_ascii_alphanumeric() || c == '.');
+    if ["$", "${", "{{", "{{ "].iter().any(|sign| before_name.ends_with(sign)) {
+        return false;
     }
     if PREFIXES.iter().any(|prefix| before.ends_with(prefix)) {
-        return Some(true);
+        return true;
     }
     // The key is the end of another name, as in `advertised.listeners`.
     if before.strip_suffix('.').unwrap_or(before).ends_with(char::is_alphanumeric) {
-        return Some(false);
+        return false;
     }
 
     // Other programs have listeners and ids too, as in `listeners = [80]` and `node_id = 2`. Only the longer keys are unambiguous.
-    Some(match text.get(place.clone())? {
+    match text.get(place.clone()).unwrap_or_default() {
+        // These need an assignment, or a regular expression such as `listeners.*`.
         "listeners" | "cluster.id" | "CLUSTER_ID" => after.starts_with('=') || after.starts_with(".*"),
         "node.id" | "broker.id" => true,
         written => written.len() > "cluster.id".len(),
-    })
+    }
 }
 
 #[cfg(test)]

@@ -29,6 +29,8 @@ use kraftlint_model::uncertainty::doubts::{DoubtCause, DoubtTarget};
 use kraftlint_model::{Clusters, DoubtAspect};
 use kraftlint_reading::budget::{Budget, over_limit_gap};
 
+/// The functions that find doubts.
+///
 /// The summary only shows the first doubt that affects a check, so the doubts that are easiest to understand come first.
 const FINDERS: &[fn(&mut DoubtCollector<'_>)] = &[
     unread::find,
@@ -54,10 +56,11 @@ pub(crate) fn add(
 ) {
     let other_tool_files =
         if model.nodes.is_empty() { HashSet::default() } else { other_tools::open(reader) };
-    code::open_instructions(reader, model);
+    code::open_acl_guides(reader, model);
     let doubts = std::mem::take(&mut model.doubts);
-    let (search, budget) = (NameSearch::new(reader, model), &Budget::default());
-    let (likely, recorded, followed_keys) = Default::default();
+    let search = NameSearch::new(reader, model);
+    let budget = &Budget::default();
+
     let mut collector = DoubtCollector {
         reader,
         model,
@@ -67,20 +70,20 @@ pub(crate) fn add(
         budget,
         other_tool_files,
         doubts,
-        likely,
-        recorded,
-        followed_keys,
+        likely: Vec::new(),
+        recorded: Default::default(),
+        followed_keys: Default::default(),
     };
 
     let outcome = budget.run_part(|| FINDERS.iter().for_each(|find| find(&mut collector)));
     let DoubtCollector { mut doubts, likely, .. } = collector;
     // If the budget ran out, doubts may be missing, so the settings of every node are in doubt.
-    if let (Err(limit), Some(first)) = (outcome, model.nodes.iter().next()) {
+    if let (Err(limit), Some(first_node)) = (outcome, model.nodes.iter().next()) {
         let nodes = model.nodes.iter().map(|node| DoubtTarget::Node(node.node_ref));
-        doubts.add(DoubtCause::Unread.may_change(DoubtAspect::Settings, first.anchor), nodes);
+        doubts.add(DoubtCause::Unread.may_change(DoubtAspect::Settings, first_node.anchor), nodes);
         model.skipped_input.push(over_limit_gap(
             limit,
-            first.anchor,
+            first_node.anchor,
             "some files that may change the nodes were not read",
         ));
     }

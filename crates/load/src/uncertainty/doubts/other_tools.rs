@@ -1,4 +1,4 @@
-//! Finds the keys of the six checks in files for Terraform, Vagrant, cloud-init and other tools that kraftlint does not parse.
+//! Finds critical keys such as `node.id` in files for Terraform, Vagrant, cloud-init and other tools that kraftlint does not parse.
 
 use super::collector::{DoubtCause, DoubtCollector, DoubtReach};
 use super::{firewalls, keys, policies, variables};
@@ -26,6 +26,7 @@ pub(super) fn open(reader: &mut Reader<'_>) -> HashSet<FileId> {
     files.into_iter().chain(open_provisioning_code(reader, has_sign)).collect()
 }
 
+/// Adds a doubt for each critical key that a provisioning file names, unless a node already has that setting from the file.
 pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     let reader = collector.reader;
     for file in reader.sources.ids() {
@@ -39,7 +40,7 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
             continue;
         }
 
-        let Some(reach) = reach_of(reader, file) else { continue };
+        let Some(reach) = affected_nodes(reader, file) else { continue };
         for (key, range) in keys::named_in(reader.code(file).as_str()) {
             if !collector.is_key_followed(file, key) {
                 let place = Span::new(file, range);
@@ -51,7 +52,7 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
 
 /// Returns the nodes that the keys in the file may affect. Returns `None` if the file mentions neither Kubernetes nor a path of Kafka:
 /// its variables are then assumed to be for containers that the tool starts itself.
-fn reach_of(reader: &Reader<'_>, file: FileId) -> Option<DoubtReach> {
+fn affected_nodes(reader: &Reader<'_>, file: FileId) -> Option<DoubtReach> {
     if reader.code_contains(file, &["kubernetes_", "kubectl", "helm_release", "apiVersion"]) {
         return Some(DoubtReach::Pods);
     }

@@ -39,6 +39,7 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     }
 }
 
+/// Adds a doubt about all pods for each kind of policy that `file` names, since its selectors cannot be read.
 fn find_in_other_tool(collector: &mut DoubtCollector<'_>, file: FileId) {
     let code = collector.reader.code(file);
     // `enableNetworkPolicy` is a switch, and creates no policy.
@@ -50,6 +51,7 @@ fn find_in_other_tool(collector: &mut DoubtCollector<'_>, file: FileId) {
     }
 }
 
+/// If the manifest `root` is a policy, adds a doubt about each pod that it may select.
 fn find_in_object(collector: &mut DoubtCollector<'_>, root: &YamlValue) {
     let Some(kind) = root.text("kind").filter(|kind| ends_with_any(kind.as_str(), &KINDS)) else {
         return;
@@ -86,9 +88,11 @@ fn selector_labels(spec: &YamlValue) -> Vec<(String, String)> {
 }
 
 fn is_in_other_namespace(model: &Model, policy: &YamlValue, node: &Node) -> bool {
-    let own = node.process.and_then(|at| model.namespace(at));
+    let node_namespace = node.process.and_then(|process| model.namespace(process));
     // A policy in Istio's own namespace is for the whole mesh.
-    own.is_some_and(|own| !["", "istio-system", own].contains(&policy.str("metadata.namespace")))
+    node_namespace.is_some_and(|node_namespace| {
+        !["", "istio-system", node_namespace].contains(&policy.str("metadata.namespace"))
+    })
 }
 
 /// Returns `true` if the node's pod may have the `wanted` labels.
@@ -100,13 +104,13 @@ fn may_have_labels(model: &Model, node: &Node, wanted: &[(String, String)]) -> b
 
     // The labels of an operator's pods repeat the names of its resources.
     let Some(member) = &node.operator_member else { return true };
-    let may_fit = |(key, value): &(String, String)| {
+    let may_be_operator_label = |(key, value): &(String, String)| {
         key.contains("strimzi.io")
             || contains_kafka(value)
             || value.contains(member.object.name.as_str())
             || member.pool.contains(value)
     };
-    wanted.is_empty() || wanted.iter().any(may_fit)
+    wanted.is_empty() || wanted.iter().any(may_be_operator_label)
 }
 
 fn policy_doubt(place: Span) -> Doubt {

@@ -10,15 +10,14 @@ use crate::shared::prelude::*;
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim};
 use kraftlint_model::{DeploymentRef, DoubtAspect, NetworkStack, Platform, ResolvedHost};
 
-/// Whom a doubt concerns. A file says nothing about what is outside its [setup](Model::setup), unless that uses it.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 /// The nodes or deployments that a doubt applies to. A file only affects its [setup](Model::setup), and deployments that use the file.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum DoubtReach {
     All,
     /// One deployment.
     Deployment(DeploymentRef),
     /// The deployments that the file of the doubt defines, or that mount it. If there are none, this is like `All`.
-    Own,
+    UsersOfFile,
     /// The deployments that mount this path of the host, or something below it.
     Mounting(String),
     Pods,
@@ -39,7 +38,10 @@ pub(super) enum DoubtReach {
 impl DoubtReach {
     pub(super) fn includes(&self, model: &Model, node: &Node) -> bool {
         match self {
-            DoubtReach::All | DoubtReach::Deployment(_) | DoubtReach::Own | DoubtReach::Mounting(_) => true,
+            DoubtReach::All
+            | DoubtReach::Deployment(_)
+            | DoubtReach::UsersOfFile
+            | DoubtReach::Mounting(_) => true,
             DoubtReach::Pods => model.is_pod(node),
             DoubtReach::Containers => node.process.is_some() && !model.is_pod(node),
             DoubtReach::Hosts => node.process.is_none() && node.keys_never_added_by_installer.is_empty(),
@@ -56,27 +58,32 @@ impl DoubtReach {
 /// Returns `true` if the node may reach a controller on another machine.
 fn has_remote_controller(model: &Model, node: &Node) -> bool {
     let Some(controllers) = node.quorum_addresses() else { return node.stack != NetworkStack::Container };
-    let mut hosts = controllers.iter().map(|one| &*one.host).filter(|host| !address::stays_on_machine(host));
+    let mut hosts = controllers
+        .iter()
+        .map(|controller| &*controller.host)
+        .filter(|host| !address::stays_on_machine(host));
     hosts.any(|host| node.process.is_none() || matches!(model.resolve(node, host), ResolvedHost::Outside(_)))
 }
 
-/// Adds the likely doubts to the deployments within their reach.
+/// Adds the [likely](kraftlint_model::uncertainty::doubts::DoubtCause::is_likely) doubts to the deployments within their reach.
 pub(super) fn add_to_deployments(
-    found: Vec<(DoubtReach, Doubt)>,
+    likely_doubts: Vec<(DoubtReach, Doubt)>,
     model: &mut Model,
     sources: &Sources,
     objects: &KubernetesObjects,
 ) {
-    if found.is_empty() {
+    if likely_doubts.is_empty() {
         return;
     }
-    let (by_used_path, compose_files) = (deployments_by_used_path(model, sources), compose_files(model));
+
+    let by_used_path = deployments_by_used_path(model, sources);
+    let compose_files = compose_files(model);
     let mut groups: BTreeMap<Scope, Vec<Doubt>> = BTreeMap::new();
-    for (reach, doubt) in found {
+    for (reach, doubt) in likely_doubts {
         let file = doubt.place.map_or("", |place| sources.name(place.file));
         let (reach, path) = match reach {
-            DoubtReach::Own if by_used_path.contains_key(file) => (DoubtReach::Own, file),
-            DoubtReach::Own | DoubtReach::All => {
+            DoubtReach::UsersOfFile if by_used_path.contains_key(file) => (DoubtReach::UsersOfFile, file),
+            DoubtReach::UsersOfFile | DoubtReach::All => {
                 (reach_by_platform(&doubt, objects, &compose_files), model.setup(file))
             }
             DoubtReach::Deployment(_) | DoubtReach::Mounting(_) => (reach, ""),
@@ -96,13 +103,18 @@ pub(super) fn add_to_deployments(
         doubts.order();
         doubts.dedup_by(|a, b| deduplication_key(a) == deduplication_key(b));
         let candidates = match &reach {
-            DoubtReach::Deployment(at) => Some(&vec![*at]),
-            DoubtReach::Own => by_used_path.get(&path),
+            DoubtReach::Deployment(deployment_ref) => Some(&vec![*deployment_ref]),
+            DoubtReach::UsersOfFile => by_used_path.get(&path),
             DoubtReach::Mounting(mounted) => by_used_path.get(&format!("{mounted}/")),
             _ => by_folder.get(&path),
         };
         let mut targets = candidates.cloned().unwrap_or_default();
-        targets.retain(|at| model.deployments.get(*at).is_some_and(|one| is_within_reach(one, &reach)));
+        targets.retain(|deployment_ref| {
+            model
+                .deployments
+                .get(*deployment_ref)
+                .is_some_and(|deployment| is_within_reach(deployment, &reach))
+        });
         model.doubts.add_all(doubts, targets.into_iter().map(DoubtTarget::Deployment));
     }
 }
@@ -111,7 +123,7 @@ pub(super) fn add_to_deployments(
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Scope {
     reach: DoubtReach,
-    /// The doubt's file for `Own`, empty for `Deployment` and `Mounting`, and otherwise the setup.
+    /// The doubt's file for `UsersOfFile`, empty for `Deployment` and `Mounting`, and otherwise the setup.
     path: String,
 }
 
@@ -122,7 +134,8 @@ fn ensure_host_deployment(model: &mut Model, setup: &str) {
 }
 
 pub(super) fn compose_files(model: &Model) -> HashSet<FileId> {
-    let projects = model.deployments.iter().filter(|one| matches!(one.platform, Platform::Compose));
+    let projects =
+        model.deployments.iter().filter(|deployment| matches!(deployment.platform, Platform::Compose));
     projects.flat_map(|project| project.files.iter().copied()).collect()
 }
 
@@ -160,10 +173,10 @@ fn is_within_reach(deployment: &Deployment, reach: &DoubtReach) -> bool {
 
 type DeploymentsByPath = HashMap<String, Vec<DeploymentRef>>;
 
-fn add_to_index(index: &mut DeploymentsByPath, path: String, at: DeploymentRef) {
-    let all = index.entry(path).or_default();
-    if all.last() != Some(&at) {
-        all.push(at);
+fn add_to_index(index: &mut DeploymentsByPath, path: String, deployment_ref: DeploymentRef) {
+    let deployments = index.entry(path).or_default();
+    if deployments.last() != Some(&deployment_ref) {
+        deployments.push(deployment_ref);
     }
 }
 
@@ -171,15 +184,15 @@ fn add_to_index(index: &mut DeploymentsByPath, path: String, at: DeploymentRef) 
 /// that mount that path or anything below it.
 fn deployments_by_used_path(model: &Model, sources: &Sources) -> DeploymentsByPath {
     let mut index = DeploymentsByPath::default();
-    for (at, deployment) in model.deployments.entries() {
+    for (deployment_ref, deployment) in model.deployments.entries() {
         for file in &deployment.files {
-            add_to_index(&mut index, sources.name(*file).to_owned(), at);
+            add_to_index(&mut index, sources.name(*file).to_owned(), deployment_ref);
         }
         for mount in deployment.processes.iter().flat_map(|process| &process.mounts) {
             let MountSource::Bind(_, Some(source)) = &mount.source else { continue };
-            add_to_index(&mut index, source.clone(), at);
+            add_to_index(&mut index, source.clone(), deployment_ref);
             for folder in path::upwards(source) {
-                add_to_index(&mut index, format!("{folder}/"), at);
+                add_to_index(&mut index, format!("{folder}/"), deployment_ref);
             }
         }
     }
@@ -189,11 +202,14 @@ fn deployments_by_used_path(model: &Model, sources: &Sources) -> DeploymentsByPa
 /// Indexes the deployments by their folders, and by every folder above those.
 fn deployments_by_folder(model: &Model) -> DeploymentsByPath {
     let mut index = DeploymentsByPath::default();
-    for (at, deployment) in model.deployments.entries() {
-        let folders =
-            deployment.start_folder.iter().chain([&deployment.folder]).flat_map(|own| path::upwards(own));
+    for (deployment_ref, deployment) in model.deployments.entries() {
+        let folders = deployment
+            .start_folder
+            .iter()
+            .chain([&deployment.folder])
+            .flat_map(|folder| path::upwards(folder));
         for folder in folders.chain([""]) {
-            add_to_index(&mut index, folder.to_owned(), at);
+            add_to_index(&mut index, folder.to_owned(), deployment_ref);
         }
     }
     index

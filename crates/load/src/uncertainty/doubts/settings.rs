@@ -84,7 +84,7 @@ fn has_spring(model: &Model) -> bool {
 /// Finds the keys of [`KEY_SEARCHES`] in places that are not among the model's settings and variables.
 fn find_keys_outside_model(collector: &mut DoubtCollector<'_>) {
     let (search, model) = (collector.search, collector.model);
-    let known = LazyCell::new(|| KnownSpans::new(model));
+    let modelled_spans = LazyCell::new(|| KnownSpans::new(model));
     let ansible_inputs = LazyCell::new(|| {
         HashSet::from_iter(model.variants.inventories.values().flat_map(|inventory| &inventory.inputs))
     });
@@ -97,11 +97,11 @@ fn find_keys_outside_model(collector: &mut DoubtCollector<'_>) {
         // The subject for `SCRAM-SHA-256=[` is `SCRAM-SHA-256`.
         let subject = key.split('=').next();
         for name in [*key, &key.to_uppercase().replace('.', "_")] {
-            for place in search
-                .find_uses_where(name, |place| !known.contains_start_of(place) && !is_followed(key, place))
-            {
+            for place in search.find_uses_where(name, |place| {
+                !modelled_spans.contains_start_of(place) && !is_followed(key, place)
+            }) {
                 let doubt = DoubtCause::Code.may_change(DoubtAspect::Settings, place);
-                collector.add(DoubtReach::Own, doubt.with_subject(subject));
+                collector.add(DoubtReach::UsersOfFile, doubt.with_subject(subject));
             }
         }
     }
@@ -120,10 +120,12 @@ impl KnownSpans {
             end_by_start.insert((span.file, span.start), span.end);
         };
 
-        let of_nodes = model.nodes.iter().map(|node| &node.settings);
-        let of_neighbours = model.neighbours.iter().map(|neighbour| &neighbour.settings);
-        let of_clients = model.clients.iter().map(|client| &client.settings);
-        for setting in of_nodes.chain(of_neighbours).chain(of_clients).flat_map(KafkaSettings::iter) {
+        let node_settings = model.nodes.iter().map(|node| &node.settings);
+        let neighbour_settings = model.neighbours.iter().map(|neighbour| &neighbour.settings);
+        let client_settings = model.clients.iter().map(|client| &client.settings);
+        for setting in
+            node_settings.chain(neighbour_settings).chain(client_settings).flat_map(KafkaSettings::iter)
+        {
             insert(setting.name.place());
         }
         for variable in model.processes().flat_map(|(_, process)| &process.environment) {
@@ -155,8 +157,8 @@ fn find_spring_references(collector: &mut DoubtCollector<'_>) {
         return;
     }
 
-    let starts = ["${spring.kafka.bootstrap}", "${spring.kafka.bootstrap:", "${spring.kafka.properties."];
-    for place in starts.iter().flat_map(|start| search.find_uses(start)) {
+    let prefixes = ["${spring.kafka.bootstrap}", "${spring.kafka.bootstrap:", "${spring.kafka.properties."];
+    for place in prefixes.iter().flat_map(|prefix| search.find_uses(prefix)) {
         // The key starts after `${`.
         let key = search.name_at(place.file, place.start + 2);
         collector.add(DoubtReach::All, DoubtCause::Code.may_set(&key, place));
@@ -167,11 +169,11 @@ fn find_spring_references(collector: &mut DoubtCollector<'_>) {
 fn find_exported_variables(collector: &mut DoubtCollector<'_>) {
     let (reader, model) = (collector.reader, collector.model);
     let exported = LazyCell::new(|| {
-        let mut all: HashMap<&str, Vec<Span>> = HashMap::default();
+        let mut exports_by_name: HashMap<&str, Vec<Span>> = HashMap::default();
         for (name, _) in model.all_scripts().flat_map(|(_, script)| script.exports()) {
-            all.entry(name.as_str()).or_default().push(name.span());
+            exports_by_name.entry(name.as_str()).or_default().push(name.span());
         }
-        all
+        exports_by_name
     });
     for process in model.neighbours.iter().filter_map(|neighbour| model.process(neighbour.process?)) {
         for variable in &process.environment {
@@ -179,8 +181,9 @@ fn find_exported_variables(collector: &mut DoubtCollector<'_>) {
                 continue;
             };
             let written = reader.sources.text(empty.place());
-            let used = written.split_once("${").and_then(|(_, rest)| rest.split([':', '-', '}']).next());
-            for place in used.and_then(|name| exported.get(name)).into_iter().flatten() {
+            let referenced_name =
+                written.split_once("${").and_then(|(_, rest)| rest.split([':', '-', '}']).next());
+            for place in referenced_name.and_then(|name| exported.get(name)).into_iter().flatten() {
                 let doubt = DoubtCause::Code.may_set(variable.name.as_str(), *place);
                 collector.add(DoubtReach::Containers, doubt.with_workload(Some(process.name.as_str())));
             }

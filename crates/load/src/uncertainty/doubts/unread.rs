@@ -12,6 +12,7 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     find_overlooked_settings(collector);
 }
 
+/// Adds a doubt for each unread deployment to the nodes that a file of its kind can change, and to those that it may be related to.
 fn find_unread_deployments(collector: &mut DoubtCollector<'_>) {
     for unread in &collector.model.unread_deployments {
         let doubt = || DoubtCause::Unread.may_change(DoubtAspect::Settings, unread.span);
@@ -21,6 +22,7 @@ fn find_unread_deployments(collector: &mut DoubtCollector<'_>) {
             UnreadKind::Template | UnreadKind::Settings if !is_for_kubernetes(collector, unread) => {
                 collector.add(DoubtReach::Hosts, doubt())
             }
+            // These kinds raise no doubt here. `variables.rs` checks the variables that an env file sets.
             UnreadKind::EnvFile
             | UnreadKind::ManySources(_)
             | UnreadKind::LargeSource(_)
@@ -35,6 +37,7 @@ fn find_unread_deployments(collector: &mut DoubtCollector<'_>) {
     }
 }
 
+/// Adds a doubt to the nodes whose cluster an overlooked node may belong to.
 fn find_overlooked_settings(collector: &mut DoubtCollector<'_>) {
     for overlooked in &collector.model.selection.overlooked {
         for node in collector.nodes_near(&DoubtReach::All, overlooked.place) {
@@ -98,7 +101,7 @@ fn may_affect(collector: &DoubtCollector<'_>, unread: &UnreadDeployment, node: &
     may_define_node || mentions_remote_controller(collector.reader, file, node)
 }
 
-/// Whether the file describes containers for Amazon's ECS or for Nomad.
+/// Returns `true` if the file describes containers for Amazon's ECS or for Nomad.
 fn is_ecs_or_nomad_task(collector: &DoubtCollector<'_>, file: FileId) -> bool {
     const SIGNS: [&str; 3] = ["containerDefinitions", "ContainerDefinitions", "container_definitions"];
     collector.reader.sources.name(file).contains(".nomad")
@@ -124,12 +127,14 @@ fn has_controllers_in_containers(model: &Model, node: &Node) -> bool {
         !host.contains('.')
             || matches!(model.resolve(node, host), ResolvedHost::OwnStack | ResolvedHost::Node(_))
     };
-    node.quorum_addresses().unwrap_or_default().iter().all(|one| is_container(&one.host))
+    node.quorum_addresses().unwrap_or_default().iter().all(|controller| is_container(&controller.host))
 }
 
 /// Returns `true` if the file contains the `host:port` of the node's first controller that is not on a loopback address.
 fn mentions_remote_controller(reader: &Reader<'_>, file: FileId, node: &Node) -> bool {
     let controllers = node.quorum_addresses().unwrap_or_default();
-    let remote = controllers.iter().find(|one| !address::stays_on_machine(&one.host));
-    remote.is_some_and(|one| reader.code_contains(file, &[&format!("{}:{}", one.host, one.port)]))
+    let remote = controllers.iter().find(|controller| !address::stays_on_machine(&controller.host));
+    remote.is_some_and(|controller| {
+        reader.code_contains(file, &[&format!("{}:{}", controller.host, controller.port)])
+    })
 }

@@ -38,8 +38,8 @@ struct WrittenReference {
 
 pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     let (reader, model) = (collector.reader, collector.model);
-    let others = files_outside_deployments(reader, model);
-    if others.is_empty() && model.unread_deployments.is_empty() {
+    let other_files = files_outside_deployments(reader, model);
+    if other_files.is_empty() && model.unread_deployments.is_empty() {
         return;
     }
 
@@ -55,7 +55,7 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     let followed = model.compose.stages.followed_variables();
     let exported = exports_by_script(reader);
     let env_files = model.unread_deployments.iter().filter(|unread| unread.kind == UnreadKind::EnvFile);
-    for file in others.into_iter().chain(env_files.map(|unread| unread.span.file)) {
+    for file in other_files.into_iter().chain(env_files.map(|unread| unread.span.file)) {
         if !collector.budget.spend_steps(dependents.len())
             || !dependents.keys().any(|name| reader.mentions(file, &[name]))
             || !may_reach_compose(reader, file)
@@ -63,36 +63,46 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
             continue;
         }
         let path = reader.sources.name(file);
-        let is_script = role_of(path).is_some() && !by_name::is_env_file(path);
         let code = reader.code(file);
         // The exports of a script do not include the values that it writes to an env file, so such a script is searched as text.
         let assignments = match exported.get(&file) {
             Some(exports) if !may_write_env_file(reader, file) => exports.clone(),
             _ => code.slice().split(b'\n').flat_map(assignments_in).collect(),
         };
-        for Assignment { name, value } in assignments {
-            if followed.contains(&name.span()) {
+        for assignment in assignments {
+            if followed.contains(&assignment.name.span()) {
                 continue;
             }
-            let Some(affected) = dependents.get(name.as_str()) else { continue };
-            if !collector.budget.spend_steps(affected.len()) {
-                continue;
+            let Some(affected) = dependents.get(assignment.name.as_str()) else { continue };
+            if collector.budget.spend_steps(affected.len()) {
+                add_assignment_doubts(collector, path, assignment, affected);
             }
-            for dependent in affected {
-                if is_script && is_started_by_user(model, dependent.node) {
-                    continue;
-                }
-                if model.is_in_setup_of(path, dependent.node) && !dependent.was_checked_with(value) {
-                    collector.add_to_node(dependent.node, dependent.doubt(name.span()));
-                }
-            }
+        }
+    }
+}
+
+/// Adds a doubt for each of the `dependents` to which an `assignment` in the file at `path` may give another value.
+fn add_assignment_doubts(
+    collector: &mut DoubtCollector<'_>,
+    path: &str,
+    assignment: Assignment<'_>,
+    dependents: &[DependentValue<'_>],
+) {
+    let model = collector.model;
+    let is_script = role_of(path).is_some() && !by_name::is_env_file(path);
+    for dependent in dependents {
+        if is_script && is_started_by_user(model, dependent.node) {
+            continue;
+        }
+        if model.is_in_setup_of(path, dependent.node) && !dependent.was_checked_with(assignment.value) {
+            collector.add_to_node(dependent.node, dependent.doubt(assignment.name.span()));
         }
     }
 }
 
 /// Returns `true` if the user has named the files of the node's project, with `-f` or `[[project]]`. Scripts do not apply then.
 fn is_started_by_user(model: &Model, node: &Node) -> bool {
-    let starts = node.process.and_then(|at| model.compose.stages.starts.get(&at.deployment));
+    let starts = node.process.and_then(|process| model.compose.stages.starts.get(&process.deployment));
     starts.is_some_and(|starts| starts.strongest_evidence() == StartEvidence::User)
 }
 
@@ -108,9 +118,9 @@ fn exports_by_script<'r>(reader: &'r Reader<'_>) -> HashMap<FileId, Vec<Assignme
 
     let (mut seen_lists, mut seen_names) = (HashSet::default(), HashSet::default());
     for calls in reader.calls.iter() {
-        let Some(found) = by_file.get_mut(&calls.routine.file) else { continue };
-        let handovers = calls.actions.iter().map(RoutineAction::environment);
-        for list in handovers.flat_map(|handover| [&handover.exports, &handover.inherited]) {
+        let Some(assignments) = by_file.get_mut(&calls.routine.file) else { continue };
+        let environments = calls.actions.iter().map(RoutineAction::environment);
+        for list in environments.flat_map(|environment| [&environment.exports, &environment.inherited]) {
             if !seen_lists.insert(Rc::as_ptr(list)) {
                 continue;
             }
@@ -118,7 +128,7 @@ fn exports_by_script<'r>(reader: &'r Reader<'_>) -> HashMap<FileId, Vec<Assignme
                 // An included file may replace a value from make's `?=`. That file is read by Compose, or has a doubt of its own.
                 let may_be_replaced = export.is_default && !list.loads.is_empty();
                 if !may_be_replaced && seen_names.insert(export.name.span()) {
-                    found.push(Assignment { name: export.name.slice(), value: export.value.as_str() });
+                    assignments.push(Assignment { name: export.name.slice(), value: export.value.as_str() });
                 }
             }
         }
@@ -129,8 +139,8 @@ fn exports_by_script<'r>(reader: &'r Reader<'_>) -> HashMap<FileId, Vec<Assignme
 impl DependentValue<'_> {
     /// Returns `true` if the node was checked with `value` for the variable: as the whole value, or as the default.
     fn was_checked_with(&self, value: &str) -> bool {
-        let own = self.value.as_str();
-        own == value || (self.default.as_deref() == Some(value) && own.contains(value))
+        let checked_value = self.value.as_str();
+        checked_value == value || (self.default.as_deref() == Some(value) && checked_value.contains(value))
     }
 
     /// Returns the doubt that an assignment at `place` raises about this value.
@@ -145,11 +155,11 @@ fn dependents_by_variable<'m>(
     model: &'m Model,
     sources: &Sources,
 ) -> HashMap<String, Vec<DependentValue<'m>>> {
-    let mut all: HashMap<_, Vec<DependentValue<'_>>> = HashMap::default();
+    let mut dependents: HashMap<_, Vec<DependentValue<'_>>> = HashMap::default();
     for node in model.nodes.iter().filter(|node| DoubtReach::Containers.includes(model, node)) {
         for (key, value) in checked_values(model, node) {
             for WrittenReference { name, default } in variables_in(sources, value) {
-                all.entry(name).or_default().push(DependentValue { node, key, value, default });
+                dependents.entry(name).or_default().push(DependentValue { node, key, value, default });
             }
         }
     }
@@ -159,27 +169,28 @@ fn dependents_by_variable<'m>(
     let is_shared = |values: &[DependentValue<'_>]| {
         values.first().map(|value| value.node) != values.last().map(|value| value.node)
     };
-    all.retain(|_, values| !(is_shared(values) && values.iter().all(is_for_id)));
-    all
+    dependents.retain(|_, values| !(is_shared(values) && values.iter().all(is_for_id)));
+    dependents
 }
 
 /// Returns the variables that `value` depends on.
 ///
 /// A value that comes from a default does not record its variable, so the source text before the value is searched too.
 fn variables_in(sources: &Sources, value: &Text) -> Vec<WrittenReference> {
-    const LONGEST_LEAD: usize = 120;
+    const MAX_PREFIX_LENGTH: usize = 120;
     let place = value.place();
     let before = sources.file(place.file).bytes().get(..place.range().start).unwrap_or_default();
-    let lead = before.iter().rev().take(LONGEST_LEAD).take_while(|byte| !b"\n}".contains(byte)).count();
-    let written = sources.text(Span::new(place.file, before.len() - lead..place.range().end));
+    let prefix_length =
+        before.iter().rev().take(MAX_PREFIX_LENGTH).take_while(|byte| !b"\n}".contains(byte)).count();
+    let written = sources.text(Span::new(place.file, before.len() - prefix_length..place.range().end));
 
-    let mut found = Vec::from_iter(written.split('$').skip(1).map(parse_reference));
+    let mut references = Vec::from_iter(written.split('$').skip(1).map(parse_reference));
     for usage in value.slice().variable_references() {
-        if found.iter().all(|reference| *reference.name != *usage.name) {
-            found.push(WrittenReference { name: usage.name.to_string(), default: None });
+        if references.iter().all(|reference| *reference.name != *usage.name) {
+            references.push(WrittenReference { name: usage.name.to_string(), default: None });
         }
     }
-    found
+    references
 }
 
 /// Parses the text after a `$`, such as `{NAME:-default}`.
@@ -190,20 +201,20 @@ fn parse_reference(written: &str) -> WrittenReference {
     WrittenReference { name: name.to_owned(), default }
 }
 
-/// Returns the node's values on which the six checks rely, each with its key. The number of replicas has no key.
+/// Returns the node's values for the [`CLUSTER_CRITICAL_KEYS`] and the number of replicas, each with its key. The latter has no key.
 fn checked_values<'m>(model: &'m Model, node: &'m Node) -> Vec<(Option<&'static str>, &'m Text)> {
-    let mut all = Vec::new();
+    let mut values = Vec::new();
     for key in CLUSTER_CRITICAL_KEYS {
-        all.extend(node.settings.get(key).map(|setting| (Some(key), &setting.value)));
+        values.extend(node.settings.get(key).map(|setting| (Some(key), &setting.value)));
     }
     for id in &node.cluster_ids {
         if let IdValue::Known(text) = &id.value {
-            all.push((Some("cluster.id"), text));
+            values.push((Some("cluster.id"), text));
         }
     }
     let count = model.process_of(node).and_then(|process| process.workload().count.as_ref());
-    all.extend(count.map(|count| (None, count)));
-    all
+    values.extend(count.map(|count| (None, count)));
+    values
 }
 
 /// Returns the scripts, YAML files and `.envrc` files that no deployment or container reads.
@@ -237,18 +248,18 @@ pub(super) fn is_for_direnv(file: &str) -> bool {
 /// Returns the assignments in a line, in the forms `A=1`, `A: 1` and `A ?= 1`.
 fn assignments_in(line: Slice<'_>) -> Vec<Assignment<'_>> {
     let text = line.as_str();
-    let mut found = Vec::new();
-    for (sign, _) in text.match_indices(['=', ':']) {
-        let (before, after) = text.split_at(sign);
+    let mut assignments = Vec::new();
+    for (operator_offset, _) in text.match_indices(['=', ':']) {
+        let (before, after) = text.split_at(operator_offset);
         let before = before.trim_end_matches([' ', '?']);
-        let lead = before.trim_end_matches(is_variable_name_char);
+        let before_name = before.trim_end_matches(is_variable_name_char);
         // `${A:-1}` only uses the variable.
-        if lead.len() == before.len() || lead.ends_with(['{', '$']) {
+        if before_name.len() == before.len() || before_name.ends_with(['{', '$']) {
             continue;
         }
         let value = after.trim_start_matches(['=', ':', ' ', '"', '\'']);
         let value = value.split([' ', '"', '\'', ';', '\r']).next().unwrap_or_default();
-        found.push(Assignment { name: line.range(lead.len()..before.len()), value });
+        assignments.push(Assignment { name: line.range(before_name.len()..before.len()), value });
     }
-    found
+    assignments
 }

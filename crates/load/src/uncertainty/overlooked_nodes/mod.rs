@@ -102,14 +102,14 @@ impl OverlookedSearch<'_> {
                 continue;
             }
 
-            let obstacle = match &process.image {
+            let reason = match &process.image {
                 _ if !may_start_server => OverlookedReason::Command,
                 Some(name) if image::identify(name, &[]).is_kafka() => OverlookedReason::IgnoredByImage,
                 _ => OverlookedReason::UnknownImage,
             };
             overlooked.push(OverlookedSettings {
                 place,
-                reason: obstacle,
+                reason,
                 process: Some(process_ref),
                 voters: identity.voters(),
             });
@@ -156,16 +156,11 @@ impl OverlookedSearch<'_> {
                 continue;
             }
 
-            let obstacle = match set_aside_descriptions.get(&file) {
+            let reason = match set_aside_descriptions.get(&file) {
                 Some(&description) => OverlookedReason::SetAside(description.clone()),
                 None => OverlookedReason::UnknownUse,
             };
-            overlooked.push(OverlookedSettings {
-                place,
-                reason: obstacle,
-                process: None,
-                voters: identity.voters(),
-            });
+            overlooked.push(OverlookedSettings { place, reason, process: None, voters: identity.voters() });
         }
         overlooked
     }

@@ -24,15 +24,11 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> HashMap<String, Mi
         for problem in &deployment.problems {
             let ComposeProblem::MissingReference { path, .. } = problem else { continue };
             missing.entry(path.clone()).or_insert_with(|| {
-                let seen_from = resolve_from_parent_folder(files, &deployment.folder, path);
-                let is_started_there = seen_from
+                let resolves_from = resolve_from_parent_folder(files, &deployment.folder, path);
+                let is_started_from_that_folder = resolves_from
                     .as_ref()
                     .is_some_and(|(folder, _)| sets_project_directory(reader, model, folder));
-                MissingFileFacts {
-                    resolves_from: seen_from,
-                    is_started_from_that_folder: is_started_there,
-                    ..inspector.inspect(path)
-                }
+                MissingFileFacts { resolves_from, is_started_from_that_folder, ..inspector.inspect(path) }
             });
         }
     }
@@ -44,9 +40,9 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> HashMap<String, Mi
         missing.entry(source.to_owned()).or_insert_with(|| inspector.inspect(source));
     }
     for source in missing_mounted_files(files, model) {
-        if let Some(moved_to) = only_file_with_same_name(files, source) {
+        if let Some(namesake) = only_file_with_same_name(files, source) {
             let facts = missing.entry(source.to_owned()).or_insert_with(|| inspector.inspect(source));
-            facts.namesake = Some(moved_to);
+            facts.namesake = Some(namesake);
         }
     }
     missing

@@ -18,11 +18,11 @@ pub(super) fn find(
     charts: &ChartFolders,
 ) -> Vec<UnreadDeployment> {
     let mut unread = Vec::new();
-    for ManifestSyntaxError { span, message, enclosing: inside } in &objects.syntax_errors {
+    for ManifestSyntaxError { span, message, enclosing } in &objects.syntax_errors {
         if is_broken_kafka_manifest(reader.sources.file(span.file), *span, charts) {
             unread.push(UnreadDeployment {
                 span: *span,
-                kind: UnreadKind::BrokenManifest(message.clone(), *inside),
+                kind: UnreadKind::BrokenManifest(message.clone(), *enclosing),
             });
         }
     }

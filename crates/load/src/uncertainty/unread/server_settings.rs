@@ -34,8 +34,8 @@ pub(super) fn find_in_file(
     }
     let marker = find_marker(name, &without_prose(reader, file))?;
 
-    let form = if by_name::is_template(name) { UnreadKind::Template } else { UnreadKind::Settings };
-    Some(UnreadDeployment { span: Span::new(file, marker), kind: form })
+    let kind = if by_name::is_template(name) { UnreadKind::Template } else { UnreadKind::Settings };
+    Some(UnreadDeployment { span: Span::new(file, marker), kind })
 }
 
 /// Returns the bytes of the first setting in `text` that only a Kafka server has, if `text` has a second server setting too.

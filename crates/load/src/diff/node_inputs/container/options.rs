@@ -108,6 +108,7 @@ fn is_recreated_by_service_hash(opener: &InputOpener<'_>, model: &Model, node: &
     matches!(model.platform(node.process), Platform::Compose) && !model.is_in_swarm(node) && !has_playbook
 }
 
+/// Returns `true` if Compose hashes `option` with the service. The replicas and the health check command are compared elsewhere.
 fn affects_service_hash(option: &OtherOption) -> bool {
     match option_subject(option) {
         InputSubject::Field(path) => {

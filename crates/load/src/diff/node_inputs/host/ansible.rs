@@ -26,7 +26,7 @@ pub(in crate::diff::node_inputs) fn add_inputs(
     let mut units: BTreeMap<&str, Vec<Text>> = BTreeMap::new();
     // Several tasks may use one encrypted variable, so these are deduplicated by their location.
     let mut encrypted = BTreeMap::new();
-    for AnsibleDelivery { items, takes_effect: effect, .. } in
+    for AnsibleDelivery { items, takes_effect, .. } in
         deliveries.iter().filter(|delivery| filter.affects_node(delivery))
     {
         for item in items {
@@ -36,21 +36,23 @@ pub(in crate::diff::node_inputs) fn add_inputs(
                 }
                 DeliveredItem::Rendered { path, text } => match script::unit_of_drop_in(path) {
                     Some(unit) => units.entry(path::file_name(unit)).or_default().push(text.clone()),
-                    None => add_file(parts, path, InputPart::new(InputContent::Text(text.clone()), *effect)),
+                    None => {
+                        add_file(parts, path, InputPart::new(InputContent::Text(text.clone()), *takes_effect))
+                    }
                 },
                 DeliveredItem::Copied { path, source, variable } => {
-                    let Some(file) = opener.open_part(source, node.anchor, *effect) else { continue };
+                    let Some(file) = opener.open_part(source, node.anchor, *takes_effect) else { continue };
                     let referrers = Vec::from_iter(variable.clone());
                     add_file(parts, path, InputPart { referrers, ..file });
                 }
                 DeliveredItem::Value { name, value } => {
-                    add_value(parts, InputSubject::field(name), value, *effect)
+                    add_value(parts, InputSubject::field(name), value, *takes_effect)
                 }
                 DeliveredItem::Digests { subject: InputSubject::Other(ENCRYPTED_VARIABLES_PART), marks } => {
                     encrypted.extend(marks.iter().map(|digest| (digest.place, *digest)));
                 }
                 DeliveredItem::Digests { subject, marks } => {
-                    add_digests(parts, subject.clone(), marks, *effect)
+                    add_digests(parts, subject.clone(), marks, *takes_effect)
                 }
                 DeliveredItem::Removal(_) | DeliveredItem::SkipsRestarts => {}
             }

@@ -176,8 +176,8 @@ fn loaded_file_patterns(sources: &Sources, calls: &[RoutineCalls]) -> Vec<String
     // Many calls share one list of exports, which is only read once.
     let mut visited_lists = HashSet::default();
     let mut patterns = Vec::new();
-    for handover in calls.iter().flat_map(|calls| &calls.actions).map(|action| action.environment()) {
-        for list in [&handover.exports, &handover.inherited] {
+    for environment in calls.iter().flat_map(|calls| &calls.actions).map(|action| action.environment()) {
+        for list in [&environment.exports, &environment.inherited] {
             if visited_lists.insert(Rc::as_ptr(list)) {
                 patterns.extend(list.loads.iter().filter_map(|load| load.file_name(sources)));
             }

@@ -12,16 +12,20 @@ pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Do
         add_alias_doubts(model, client, doubts);
     }
 
-    let Some(command) = model.all_commands().find(|one| applies_cluster_by_url(one)) else { return };
+    // The client may be meant for a cluster that is applied from a URL, and whose manifest was therefore not read.
+    let Some(command) = model.all_commands().find(|command| applies_cluster_by_url(command)) else { return };
     let text = format!(
         "kraftlint assumes that the client uses this cluster, although {} also deploys one from a URL.",
         path::file_name(search.reader.sources.name(command.span.file))
     );
-    doubts.add(Doubt::assumed(DoubtedClaim::BelongsToCluster, text), in_other_folders(search, clusters));
+    doubts.add(
+        Doubt::assumed(DoubtedClaim::BelongsToCluster, text),
+        addresses_outside_node_folders(search, clusters),
+    );
 }
 
 /// Returns the bootstrap addresses of the Kubernetes clients that are written in a folder without nodes.
-fn in_other_folders(search: &NameSearch<'_>, clusters: &Clusters) -> Vec<DoubtTarget> {
+fn addresses_outside_node_folders(search: &NameSearch<'_>, clusters: &Clusters) -> Vec<DoubtTarget> {
     let NameSearch { reader, model, .. } = search;
     let node_folders: HashSet<&str> = model.nodes.iter().map(|node| node.folder.as_str()).collect();
     let mut targets = Vec::new();
@@ -32,8 +36,12 @@ fn in_other_folders(search: &NameSearch<'_>, clusters: &Clusters) -> Vec<DoubtTa
         }
     };
 
-    for at in clusters.iter().filter(|cluster| !cluster.is_declared).flat_map(|cluster| &cluster.clients) {
-        let Some(client) = model.clients.get(*at).filter(|client| is_pod(model, client)) else { continue };
+    for client_ref in
+        clusters.iter().filter(|cluster| !cluster.is_declared).flat_map(|cluster| &cluster.clients)
+    {
+        let Some(client) = model.clients.get(*client_ref).filter(|client| is_pod(model, client)) else {
+            continue;
+        };
         for (_, servers) in &client.bootstrap {
             add_if_elsewhere(servers);
         }
@@ -77,9 +85,10 @@ fn add_alias_doubts(model: &Model, client: &Client, doubts: &mut Doubts) {
 fn names_only_brokers(model: &Model, servers: &str) -> bool {
     servers
         .split(',')
-        .all(|one| one.rsplit_once(':').is_some_and(|(host, _)| !model.nodes_claiming(host).is_empty()))
+        .all(|server| server.rsplit_once(':').is_some_and(|(host, _)| !model.nodes_claiming(host).is_empty()))
 }
 
+/// Returns `true` for a domain name that no node claims, and that does not stand for the local machine or the Docker host.
 fn may_be_alias(model: &Model, host: &str) -> bool {
     host.contains('.')
         && !address::is_ip(host)

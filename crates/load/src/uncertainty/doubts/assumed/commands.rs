@@ -8,16 +8,20 @@ use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, Dou
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::text::Holes as _;
 
+/// The budget that searching one file for assignments to a variable costs.
+const STEPS_PER_FILE: usize = 4;
+
 pub(super) fn find(search: &NameSearch<'_>, budget: &Budget, doubts: &mut Doubts) {
     find_uncalled_functions(search.model, doubts);
     find_early_exits(search, budget, doubts);
 }
 
+/// Adds a doubt for each command in a function that nothing calls, in the scripts that run Kafka's tools or kcat.
 fn find_uncalled_functions(model: &Model, doubts: &mut Doubts) {
     let used_names = LazyCell::new(|| used_names(model));
     let mut uncalled = HashSet::default();
     for (_, script) in model.all_scripts() {
-        if !runs_tool(script) || script.functions.is_empty() || calls_any_function(script) {
+        if !runs_kafka_tool(script) || script.functions.is_empty() || has_unknown_call(script) {
             continue;
         }
         for command in &script.commands {
@@ -25,7 +29,7 @@ fn find_uncalled_functions(model: &Model, doubts: &mut Doubts) {
                 continue;
             };
             uncalled.insert(command.span);
-            doubts.add(never_called(name), [DoubtTarget::Text(command.span)]);
+            doubts.add(uncalled_function_doubt(name), [DoubtTarget::Text(command.span)]);
         }
     }
     add_unused_file_doubts(model, &uncalled, doubts);
@@ -34,9 +38,9 @@ fn find_uncalled_functions(model: &Model, doubts: &mut Doubts) {
 /// Finds the scripts that exit early unless a variable is set, if no file sets that variable.
 fn find_early_exits(search: &NameSearch<'_>, budget: &Budget, doubts: &mut Doubts) {
     let sources = &search.reader.sources;
-    for script in search.model.scripts.iter().filter(|script| runs_tool(&script.actions)) {
+    for script in search.model.scripts.iter().filter(|script| runs_kafka_tool(&script.actions)) {
         let Some(ExitGuard { variable, guarded }) = exit_guard(sources, script) else { continue };
-        if budget.spend_steps(sources.ids().count() * 4) && !is_set(search, &variable) {
+        if budget.spend_steps(sources.ids().count() * STEPS_PER_FILE) && !is_variable_set(search, &variable) {
             let text = format!(
                 "kraftlint assumes that the command runs. The script ends early without {variable}, which no file sets."
             );
@@ -45,11 +49,12 @@ fn find_early_exits(search: &NameSearch<'_>, budget: &Budget, doubts: &mut Doubt
     }
 }
 
-fn runs_tool(script: &Script) -> bool {
+fn runs_kafka_tool(script: &Script) -> bool {
     script.commands.iter().any(|command| starts_with_any(command.program(), &["kafka", "kcat"]))
 }
 
-fn is_set(search: &NameSearch<'_>, name: &str) -> bool {
+/// Returns `true` if a container has the variable `name`, or if any file seems to assign it.
+fn is_variable_set(search: &NameSearch<'_>, name: &str) -> bool {
     let mut variables = search.model.processes().flat_map(|(_, process)| &process.environment);
     let assignments =
         [format!("{name}="), format!("{name}: "), format!("ENV {name} "), format!("read -r {name}")];
@@ -57,7 +62,7 @@ fn is_set(search: &NameSearch<'_>, name: &str) -> bool {
         || assignments.iter().any(|assignment| !search.find_uses(assignment).is_empty())
 }
 
-fn never_called(function: &str) -> Doubt {
+fn uncalled_function_doubt(function: &str) -> Doubt {
     let text =
         format!("kraftlint assumes that the command runs, but the function {function} is never called.");
     Doubt::assumed(DoubtedClaim::AsWritten, text)
@@ -73,7 +78,7 @@ fn used_names(model: &Model) -> HashSet<&str> {
 }
 
 /// Returns `true` if the script runs a command with an unknown name, such as `"$@"` or `cmd_$1`, which may be any function.
-fn calls_any_function(script: &Script) -> bool {
+fn has_unknown_call(script: &Script) -> bool {
     script.commands.iter().any(|command| command.program().has_hole())
 }
 
@@ -82,17 +87,19 @@ fn add_unused_file_doubts(model: &Model, uncalled: &HashSet<Span>, doubts: &mut 
     if uncalled.is_empty() {
         return;
     }
-    let mut is_used: HashMap<FileId, bool> = HashMap::default();
+    let mut is_used_by_file: HashMap<FileId, bool> = HashMap::default();
     for tool in &model.tools {
         let Some(setting) = tool.file_settings().and_then(|settings| settings.iter().next()) else {
             continue;
         };
+        // Settings that the calling script writes itself are not in a file of their own.
         if setting.name.file() != tool.call.span.file {
-            *is_used.entry(setting.name.file()).or_default() |= !uncalled.contains(&tool.call.span);
+            *is_used_by_file.entry(setting.name.file()).or_default() |= !uncalled.contains(&tool.call.span);
         }
     }
 
-    let unused = is_used.into_iter().filter(|(_, is_used)| !is_used).map(|(file, _)| DoubtTarget::File(file));
+    let unused =
+        is_used_by_file.into_iter().filter(|(_, is_used)| !is_used).map(|(file, _)| DoubtTarget::File(file));
     let text =
         "kraftlint assumes that the file is used, but it is only read by a function that is never called.";
     doubts.add(Doubt::assumed(DoubtedClaim::AsWritten, text), unused);
@@ -109,8 +116,8 @@ struct ExitGuard {
 fn exit_guard(sources: &Sources, script: &kraftlint_model::ScriptFile) -> Option<ExitGuard> {
     let commands = &script.actions.commands;
     let is_exit = |command: &Command| command.texts().eq(["exit"]) || command.texts().eq(["exit", "0"]);
-    let exit = commands.iter().position(|command| command.is_conditional && is_exit(command))?;
-    let test = commands.get(exit.checked_sub(1)?).filter(|test| script::function_of(test).is_none())?;
+    let exit_index = commands.iter().position(|command| command.is_conditional && is_exit(command))?;
+    let test = commands.get(exit_index.checked_sub(1)?).filter(|test| script::function_of(test).is_none())?;
 
     let [_, option, value, ..] = test.words.as_slice() else { return None };
     let written = sources.text(value.span);
@@ -121,7 +128,7 @@ fn exit_guard(sources: &Sources, script: &kraftlint_model::ScriptFile) -> Option
         return None;
     }
 
-    let start = commands.get(exit)?.span.range().end;
+    let start = commands.get(exit_index)?.span.range().end;
     let end = sources.file(script.file).bytes().len().max(start);
     Some(ExitGuard { variable: name.to_owned(), guarded: Span::new(script.file, start..end) })
 }

@@ -14,10 +14,14 @@ use super::collector::DoubtCollector;
 
 pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     values::find(collector);
-    commands::find(collector.search, collector.budget, &mut collector.doubts);
-    for find in
-        [projects::find, addresses::find, settings::find, brokers::find, placement::find, provisional::find]
-    {
-        find(collector.search, collector.clusters, &mut collector.doubts);
-    }
+
+    let DoubtCollector { search, clusters, budget, .. } = *collector;
+    let doubts = &mut collector.doubts;
+    commands::find(search, budget, doubts);
+    projects::find(search, doubts);
+    addresses::find(search, clusters, doubts);
+    settings::find(search, clusters, doubts);
+    brokers::find(search, clusters, doubts);
+    placement::find(search, doubts);
+    provisional::find(search, doubts);
 }

@@ -3,10 +3,11 @@
 use crate::shared::search::name_uses::NameSearch;
 use kraftlint_knowledge::kafka::setting::SettingOrigin;
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtCause, DoubtTarget, DoubtedClaim, Doubts};
-use kraftlint_model::{BuildSource, Clusters, DoubtAspect, Model, Node};
+use kraftlint_model::{BuildSource, DoubtAspect, Model, Node};
 use kraftlint_reading::source::Span;
 
-pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
+/// Turns the guesses that earlier phases have noted about start scripts, inventories, Dockerfiles and mounts into doubts.
+pub(super) fn find(search: &NameSearch<'_>, doubts: &mut Doubts) {
     let assumed = &search.reader.assumed;
     if !assumed.keys_left_empty.is_empty() {
         let text = "If the start script takes this value from a variable, set that variable on the container instead; it is not set in these files.";
@@ -25,10 +26,10 @@ pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
         {
             add_start_command_doubts(node, gap.span, doubts);
         }
-        if let Some(text) = assumed_dockerfile(search.model, node) {
+        if let Some(text) = dockerfile_assumption(search.model, node) {
             doubts.add(Doubt::assumed(DoubtedClaim::BuiltByHand, text), [DoubtTarget::Node(node.node_ref)]);
         }
-        if let Some(file) = node.process.and_then(|at| assumed.mounted_files.get(&at)) {
+        if let Some(file) = node.process.and_then(|process| assumed.mounted_files.get(&process)) {
             let text = format!("kraftlint assumes that the mounted host path refers to {file}.");
             doubts.add(Doubt::assumed(DoubtedClaim::NodeGetsFiles, text), [DoubtTarget::Node(node.node_ref)]);
         }
@@ -42,18 +43,19 @@ fn add_start_command_doubts(node: &Node, place: Span, doubts: &mut Doubts) {
         [DoubtTarget::Node(node.node_ref)],
     );
     let text = "kraftlint assumes that the container's start command, which kraftlint cannot analyse, does not change this setting.";
-    let written = node
+    // The settings from `--override` and from the image are not in doubt.
+    let rewritable_settings = node
         .settings
         .iter()
         .filter(|setting| !matches!(setting.origin, SettingOrigin::Override | SettingOrigin::Image));
-    let places = written.flat_map(|setting| {
+    let places = rewritable_settings.flat_map(|setting| {
         setting.value.slice().spans().into_iter().chain([setting.name.span(), setting.value.span()])
     });
     doubts.add(Doubt::assumed(DoubtedClaim::NodeGetsFiles, text), places.map(DoubtTarget::Text));
 }
 
 /// Returns the text of the assumption, if kraftlint guessed which Dockerfile builds the node's image.
-fn assumed_dockerfile(model: &Model, node: &Node) -> Option<String> {
+fn dockerfile_assumption(model: &Model, node: &Node) -> Option<String> {
     let process = model.process_of(node).filter(|process| process.build_source == BuildSource::Guessed)?;
     let dockerfile = process.build.as_ref()?.dockerfile_path()?;
     Some(format!(

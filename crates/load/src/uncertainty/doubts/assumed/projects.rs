@@ -2,14 +2,14 @@
 
 use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;
-use kraftlint_model::Clusters;
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, Doubts};
 
-pub(super) fn find(search: &NameSearch<'_>, _: &Clusters, doubts: &mut Doubts) {
+/// Adds the assumption to each project with several files that kraftlint has combined by guessing.
+pub(super) fn find(search: &NameSearch<'_>, doubts: &mut Doubts) {
     let NameSearch { reader, model, .. } = search;
-    for (at, project) in model.deployments.entries() {
+    for (project_ref, project) in model.deployments.entries() {
         let Some(starts) =
-            model.compose.stages.starts.get(&at).filter(|starts| starts.guessed_files.len() > 1)
+            model.compose.stages.starts.get(&project_ref).filter(|starts| starts.guessed_files.len() > 1)
         else {
             continue;
         };

@@ -28,25 +28,28 @@ pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Do
         add_unknown_address_doubts(model, cluster, doubts);
     }
 
-    for (at, client) in model.clients.iter().enumerate() {
+    for (index, client) in model.clients.iter().enumerate() {
         let gap = client.settings_gap.as_ref().map(|gap| gap.reason.as_str());
         if let Some(why) = why_variables_are_incomplete(model, client.process).or(gap) {
             doubts.add(
-                no_other_settings(DoubtedProgram::Client(at), &client.name, why),
+                no_other_settings(DoubtedProgram::Client(index), &client.name, why),
                 client_targets(client),
             );
         }
     }
 
-    for (at, neighbour) in model.neighbours.iter().enumerate().filter(|(_, one)| !one.is_complete) {
+    for (index, neighbour) in
+        model.neighbours.iter().enumerate().filter(|(_, neighbour)| !neighbour.is_complete)
+    {
         if let Some(why) = why_variables_are_incomplete(model, neighbour.process) {
             let settings = neighbour.settings.iter().map(|setting| setting.value.place());
             let places = settings.chain([neighbour.anchor]).map(DoubtTarget::Text);
-            doubts.add(no_other_settings(DoubtedProgram::Neighbour(at), &neighbour.name, why), places);
+            doubts.add(no_other_settings(DoubtedProgram::Neighbour(index), &neighbour.name, why), places);
         }
     }
 }
 
+/// Returns the assumption that `program`, which is called `name`, has no unread settings. `why` says why it may have some.
 pub(super) fn no_other_settings(program: DoubtedProgram, name: &str, why: &str) -> Doubt {
     let text = format!("kraftlint assumes that {name} has no other settings, but {why}.");
     Doubt::assumed(DoubtedClaim::AllSettings(program), text)
@@ -65,15 +68,16 @@ fn why_settings_are_incomplete<'m>(model: &'m Model, node: &'m Node) -> Option<&
     if node.operator_member.is_some() || node.is_completed_by_snapshot {
         return None;
     }
-    let is_of_image =
+    let is_gap_of_known_image =
         |gap: &&InputGap| gap.span == node.anchor && node.image.facts.is_kafka() && node.is_image_known;
-    if let Some(gap) = node.gap_unless_installer().filter(|gap| !is_of_image(gap)) {
+    if let Some(gap) = node.gap_unless_installer().filter(|gap| !is_gap_of_known_image(gap)) {
         return Some(&gap.reason);
     }
     if !node.is_image_known {
         return Some("its image is unknown");
     }
 
+    // Unread variables do not matter if the image uses a mounted property file in their place.
     if node.entrypoint.as_ref()?.mounted_config.is_some() && node.image.facts.file_replaces_variables {
         return None;
     }
@@ -87,9 +91,10 @@ fn why_variables_are_incomplete(model: &Model, process: Option<ProcessRef>) -> O
 /// Adds a doubt about the cluster of a container whose roles or controllers are unknown. These settings decide which nodes form one
 /// cluster, and which are alternatives.
 fn add_membership_doubt(node: &Node, why: &str, doubts: &mut Doubts) {
-    let has = |key: &str| node.settings.get(key).is_some();
-    let is_placed = has("process.roles") && node.quorum_list().is_some() || has("zookeeper.connect");
-    if node.process.is_some() && !is_placed {
+    let has_setting = |key: &str| node.settings.get(key).is_some();
+    let has_known_quorum =
+        (has_setting("process.roles") && node.quorum_list().is_some()) || has_setting("zookeeper.connect");
+    if node.process.is_some() && !has_known_quorum {
         let text = format!(
             "kraftlint assumes that {node} is in this cluster. Its roles or controllers are unknown: {why}."
         );
@@ -100,7 +105,7 @@ fn add_membership_doubt(node: &Node, why: &str, doubts: &mut Doubts) {
 /// Adds a doubt for each broker with an unknown address in a cluster that spans folders. Only the address distinguishes a broker from
 /// its counterpart in the folder of another environment.
 fn add_unknown_address_doubts(model: &Model, cluster: &Cluster, doubts: &mut Doubts) {
-    let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
+    let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|node_ref| model.node(*node_ref)));
     if nodes.windows(2).all(|pair| matches!(pair, [a, b] if a.folder == b.folder)) {
         return;
     }

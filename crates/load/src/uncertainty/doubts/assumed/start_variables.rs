@@ -14,27 +14,27 @@ use kraftlint_reading::compose::{ComposeStarts, StartEvidence};
 use kraftlint_reading::text::HOLE;
 
 /// Adds a doubt for each variable that a start script may set. A shell variable overrides `.env` and the default in `${NAME:-default}`.
-pub(super) fn set_by_start_scripts(search: &NameSearch<'_>, doubts: &mut Doubts) {
+pub(super) fn find_values_set_by_start_scripts(search: &NameSearch<'_>, doubts: &mut Doubts) {
     let NameSearch { reader, model, .. } = search;
     let index = CallIndex::new(reader);
-    for (at, starts) in starts_by_project(reader, model, &index) {
-        let Some(project) = model.deployments.get(at).filter(|_| starts.may_set_variables()) else {
+    for (project_ref, starts) in starts_by_project(reader, model, &index) {
+        let Some(project) = model.deployments.get(project_ref).filter(|_| starts.may_set_variables()) else {
             continue;
         };
-        let followed = followed_names(model, at);
+        let followed = followed_names(model, project_ref);
         // The nodes of a project repeat most variables, so the doubt is cached by the text of the reference.
         let mut cache = HashMap::default();
         for usage in plain_values::variable_usages(reader, &project.files, &project.env_files) {
             let doubt = cache.entry(reader.sources.text(usage.place)).or_insert_with(|| {
                 if followed.contains(usage.name.as_str()) {
-                    return replaced_default_of_make(reader, &starts, &index, &usage);
+                    return overridden_make_default_doubt(reader, &starts, &index, &usage);
                 }
                 starts.doubt_about(reader, &index, &usage, &project.env_files)
             });
             if let Some(doubt) = doubt {
                 let mounted = mounted_through(&reader.sources, project, usage.place).map(DoubtTarget::File);
                 let value = DoubtTarget::Text(with_quotes(&reader.sources, usage.place));
-                doubts.add(Doubt { project: Some(at), ..doubt.clone() }, mounted.chain([value]));
+                doubts.add(Doubt { project: Some(project_ref), ..doubt.clone() }, mounted.chain([value]));
             }
         }
     }
@@ -42,10 +42,10 @@ pub(super) fn set_by_start_scripts(search: &NameSearch<'_>, doubts: &mut Doubts)
 
 /// Adds a doubt for each value that a missing `--env-file` may set. Such a file overrides earlier env files and the default in
 /// `${NAME:-default}`.
-pub(super) fn set_by_missing_env_files(search: &NameSearch<'_>, doubts: &mut Doubts) {
+pub(super) fn find_values_set_by_missing_env_files(search: &NameSearch<'_>, doubts: &mut Doubts) {
     let NameSearch { reader, model, .. } = search;
-    for (at, project) in model.deployments.entries() {
-        let starts = model.compose.stages.starts.get(&at);
+    for (project_ref, project) in model.deployments.entries() {
+        let starts = model.compose.stages.starts.get(&project_ref);
         let Some(start) = starts.and_then(ComposeStarts::start_with_missing_env_file) else { continue };
         let Some((missing, earlier)) = start.missing_env_file() else { continue };
         let mut targets = Vec::from_iter(
@@ -53,7 +53,7 @@ pub(super) fn set_by_missing_env_files(search: &NameSearch<'_>, doubts: &mut Dou
         );
 
         for usage in plain_values::variable_usages(reader, &project.files, &project.env_files) {
-            let is_given = start.variables.iter().any(|(own, _)| own.as_str() == usage.name);
+            let is_given = start.variables.iter().any(|(name, _)| name.as_str() == usage.name);
             if !is_given && usage.source != PlainValueSource::EnvFile {
                 targets.push(DoubtTarget::Text(with_quotes(&reader.sources, usage.place)));
             }
@@ -72,39 +72,48 @@ fn starts_by_project<'r>(
     index: &CallIndex<'r>,
 ) -> Vec<(DeploymentRef, KnownStarts<'r>)> {
     let stages = &model.compose.stages;
-    let mut all: HashMap<DeploymentRef, KnownStarts<'_>> = HashMap::default();
+    let mut by_project: HashMap<DeploymentRef, KnownStarts<'_>> = HashMap::default();
     for (_, call, start) in known_starts::find(reader, model) {
-        all.entry(start.deployment).or_default().calls.push(call);
+        by_project.entry(start.deployment).or_default().calls.push(call);
     }
-    for at in model.deployments.refs() {
-        let Some(starts) = stages.starts.get(&at) else { continue };
+    for project_ref in model.deployments.refs() {
+        let Some(starts) = stages.starts.get(&project_ref) else { continue };
         let owners = if starts.strongest_evidence() == StartEvidence::Plain {
-            with_same_files(model, at)
+            projects_with_same_files(model, project_ref)
         } else {
-            vec![at]
+            vec![project_ref]
         };
-        for start in owners.iter().filter_map(|owner| stages.starts.get(owner)).flat_map(|own| &own.all) {
-            all.entry(at).or_default().add(start, index);
+        for start in owners
+            .iter()
+            .filter_map(|owner| stages.starts.get(owner))
+            .flat_map(|owner_starts| &owner_starts.all)
+        {
+            by_project.entry(project_ref).or_default().add(start, index);
         }
     }
-    let mut all = Vec::from_iter(all);
-    all.order_by_key(|(at, _)| *at);
-    all
+    let mut by_project = Vec::from_iter(by_project);
+    by_project.order_by_key(|(project_ref, _)| *project_ref);
+    by_project
 }
 
-fn with_same_files(model: &Model, at: DeploymentRef) -> Vec<DeploymentRef> {
-    let files = model.deployments.get(at).map(|project| &project.files);
-    model.deployments.entries().filter(|(_, other)| Some(&other.files) == files).map(|(at, _)| at).collect()
+fn projects_with_same_files(model: &Model, project_ref: DeploymentRef) -> Vec<DeploymentRef> {
+    let files = model.deployments.get(project_ref).map(|project| &project.files);
+    model
+        .deployments
+        .entries()
+        .filter(|(_, other)| Some(&other.files) == files)
+        .map(|(other_ref, _)| other_ref)
+        .collect()
 }
 
 /// Returns the variables that the project was read with, because its first start command sets them.
-fn followed_names(model: &Model, at: DeploymentRef) -> HashSet<&str> {
-    let first = model.compose.stages.starts.get(&at).and_then(|starts| starts.all.first());
+fn followed_names(model: &Model, project_ref: DeploymentRef) -> HashSet<&str> {
+    let first = model.compose.stages.starts.get(&project_ref).and_then(|starts| starts.all.first());
     first.into_iter().flat_map(|start| &start.variables).map(|(name, _)| name.as_str()).collect()
 }
 
 /// Returns a doubt if the variable is set with make's `?=`, and an included file or a caller may override it in every call.
-fn replaced_default_of_make(
+fn overridden_make_default_doubt(
     reader: &Reader<'_>,
     starts: &KnownStarts<'_>,
     index: &CallIndex<'_>,
@@ -117,13 +126,16 @@ fn replaced_default_of_make(
         );
         is_default && (call.variables.unread_load.is_some() || call.variables.missing_optional_file.is_some())
     };
-    if let Some(call) = starts.calls.first().filter(|_| starts.calls.iter().all(may_be_overridden)) {
+    if starts.calls.iter().all(may_be_overridden)
+        && let Some(call) = starts.calls.first()
+    {
         let (name, file) = (&usage.name, path::file_name(&call.command.file));
         let text = format!(
             "kraftlint assumes that {name} keeps this value, but {file} includes a file that was not read."
         );
         return Some(Doubt::assumed(DoubtedClaim::NodeGetsFiles, text));
     }
+    // Otherwise, there is only a doubt if every call has a caller that overrides the default.
     let callers = starts.calls.iter().map(|call| index.file_overriding_default(call, &usage.name));
     let caller = *callers.collect::<Option<Vec<_>>>()?.first()?;
     Some(plain_values::replaced_value_doubt(&usage.name, path::file_name(reader.sources.name(caller))))

@@ -6,16 +6,17 @@ use crate::shared::shell::resolved::UnwrappedCommand;
 use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use kraftlint_reading::text::HOLE;
 
-pub(super) fn docker(collector: &mut DoubtCollector<'_>, command: &Command) {
+/// Adds the doubts for a command that copies a file into a container, updates or scales a service, or connects containers.
+pub(super) fn find_in_command(collector: &mut DoubtCollector<'_>, command: &Command) {
     if command.has_word("cp") {
-        copy(collector, command, DoubtReach::Containers);
+        add_copy_doubts(collector, command, DoubtReach::Containers);
     }
     if command.has_word("service") && command.has_word("update") {
-        edits::set_keys(collector, &DoubtReach::Containers, command, None);
+        edits::add_key_doubts(collector, &DoubtReach::Containers, command, None);
         if let Some(count) = command.value("--replicas") {
             // Any word after `docker service update` may be the name of the service.
             for service in command.texts().skip(3) {
-                scale(collector, command, service, count.as_str());
+                add_scaling_doubt(collector, command, service, count.as_str());
             }
         }
     }
@@ -23,7 +24,7 @@ pub(super) fn docker(collector: &mut DoubtCollector<'_>, command: &Command) {
         for (service, count) in
             command.texts().filter_map(|word| word.trim_start_matches("--scale=").split_once('='))
         {
-            scale(collector, command, service, count);
+            add_scaling_doubt(collector, command, service, count);
         }
     }
 
@@ -35,18 +36,19 @@ pub(super) fn docker(collector: &mut DoubtCollector<'_>, command: &Command) {
 }
 
 /// Adds the doubts for `cp FILE CONTAINER:PATH`, of Docker or kubectl.
-pub(super) fn copy(collector: &mut DoubtCollector<'_>, command: &Command, reach: DoubtReach) {
+pub(super) fn add_copy_doubts(collector: &mut DoubtCollector<'_>, command: &Command, reach: DoubtReach) {
     let Some((_, target)) = command.texts().next_back().and_then(|last| last.split_once(':')) else { return };
     let doubt = DoubtCause::Command.may_change(DoubtAspect::Files, command.span);
     collector.add(reach.clone(), doubt.with_subject(Some(&target.replace(HOLE, "*"))));
 
+    // A target such as `server.properties` may replace the node's settings.
     if by_name::KAFKA_SAMPLES.contains(&path::file_name(target)) {
         collector.add(reach, DoubtCause::Edit.may_change(DoubtAspect::Settings, command.span));
     }
 }
 
 /// Adds a doubt if scaling `service` to `count` may add containers. Scaling to 1 only does so if the service has 0 replicas.
-fn scale(collector: &mut DoubtCollector<'_>, command: &Command, service: &str, count: &str) {
+fn add_scaling_doubt(collector: &mut DoubtCollector<'_>, command: &Command, service: &str, count: &str) {
     let has_no_replicas =
         |node: &&Node| collector.model.replicas(node) == Some(0) && collector.has_name(node, service);
     let adds_containers = match count {
@@ -63,7 +65,7 @@ fn scale(collector: &mut DoubtCollector<'_>, command: &Command, service: &str, c
 }
 
 /// Adds the names of the containers that a script starts with `docker run`. The script must not be a deployment itself.
-pub(super) fn other_containers(collector: &mut DoubtCollector<'_>, script: &Script) {
+pub(super) fn find_container_names(collector: &mut DoubtCollector<'_>, script: &Script) {
     for run in script.docker_runs() {
         add_reachable_name(
             collector,

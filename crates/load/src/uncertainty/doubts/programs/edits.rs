@@ -6,65 +6,70 @@ use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollec
 use crate::uncertainty::doubts::keys;
 use kraftlint_model::uncertainty::doubts::CLUSTER_CRITICAL_KEYS;
 
-/// Programs that are assumed not to edit settings, even if their arguments name a key.
+/// Programs that are assumed not to edit settings, even if their arguments name a key. A plain assignment has the empty name.
 const READ_ONLY_PROGRAMS: [&str; 10] =
     ["", "[", "[[", "curl", "egrep", "grep", "kafkacat", "kcat", "rg", "test"];
+
+/// The length of the shortest pattern that is looked for in values. A shorter one would match too many of them.
+const MIN_PATTERN_LENGTH: usize = 3;
 
 /// The Ansible modules that change a file in place.
 const FILE_MODULES: [&str; 4] = ["blockinfile:", "ini_file:", "lineinfile:", "replace:"];
 /// The Ansible modules that change a Kubernetes object.
 const KUBERNETES_MODULES: [&str; 3] = ["k8s:", "k8s_json_patch:", "k8s_scale:"];
 
-pub(super) fn in_script(collector: &mut DoubtCollector<'_>, script: &Script) {
-    let has_properties = script.mentions(".properties");
-    for command in script.commands.iter().filter(|command| !only_reads(command)) {
+/// Finds the commands of `script` that may edit a property file or a YAML file.
+pub(super) fn find_in_script(collector: &mut DoubtCollector<'_>, script: &Script) {
+    let mentions_property_file = script.mentions(".properties");
+    for command in script.commands.iter().filter(|command| !cannot_edit_settings(command)) {
         match command.program() {
             // These programs have their own functions in `docker.rs` and `kubernetes.rs`.
             "docker" | "docker-compose" | "helm" | "kubectl" | "kustomize" | "oc" | "podman" => {}
             "sed" | "yq" | "perl" if command.texts().any(by_name::is_read_as_yaml) => {
-                yaml_editor(collector, command)
+                add_yaml_edit_doubts(collector, command)
             }
-            _ if has_properties && command.hosts.is_empty() => {
-                set_keys(collector, &DoubtReach::WithFile, command, None)
+            _ if mentions_property_file && command.hosts.is_empty() => {
+                add_key_doubts(collector, &DoubtReach::WithFile, command, None)
             }
             // A command behind `ssh` or `docker exec` can also edit a file that is not mounted.
-            _ if has_properties => set_keys(collector, &DoubtReach::All, command, None),
+            _ if mentions_property_file => add_key_doubts(collector, &DoubtReach::All, command, None),
             _ => {}
         }
     }
-    if has_properties {
+    if mentions_property_file {
         find_property_edits(collector, script);
     }
     find_yaml_replacements(collector, script);
 }
 
 /// Finds edits in templates of shell scripts. The commands stay the same, whichever tool renders the template.
-pub(super) fn in_templates(collector: &mut DoubtCollector<'_>) {
+pub(super) fn find_in_templates(collector: &mut DoubtCollector<'_>) {
     let reader = collector.reader;
     for file in distinct(collector.other_tool_files.iter().copied()) {
         let source = reader.sources.file(file);
         let is_shell =
             by_name::has_shell_shebang(source.bytes()) || path::file_name(source.name()).contains(".sh.");
         if is_shell && by_name::is_template(source.name()) && !collector.is_for_other_tool(file) {
-            in_script(collector, &reader.script(file));
+            find_in_script(collector, &reader.script(file));
         }
     }
 }
 
-fn only_reads(command: &Command) -> bool {
+/// Returns `true` for a read-only program, one of Kafka's tools, an `export`, a substituted command, or a wrapper such as `ssh`.
+fn cannot_edit_settings(command: &Command) -> bool {
     let program = command.program();
-    let is_tool = program.starts_with("kafka-") && !script::starts_server(command);
+    let is_admin_tool = program.starts_with("kafka-") && !script::starts_server(command);
     command.only_starts_commands
         || command.is_substituted()
         || command.is_export
-        || is_tool
+        || is_admin_tool
         || READ_ONLY_PROGRAMS.contains(&program)
 }
 
 /// Adds the doubts for `sed`, `yq` or `perl` on YAML. They only apply to the nodes in the files that the command names.
-fn yaml_editor(collector: &mut DoubtCollector<'_>, command: &Command) {
+fn add_yaml_edit_doubts(collector: &mut DoubtCollector<'_>, command: &Command) {
     for file in command.texts().filter(|word| by_name::is_read_as_yaml(word)).map(path::file_name) {
-        set_keys(collector, &DoubtReach::All, command, Some(file));
+        add_key_doubts(collector, &DoubtReach::All, command, Some(file));
         if command.mentions("replicas") {
             collector.add(
                 DoubtReach::All,
@@ -75,7 +80,7 @@ fn yaml_editor(collector: &mut DoubtCollector<'_>, command: &Command) {
 }
 
 /// Records that the command may set each key that it names.
-pub(super) fn set_keys(
+pub(super) fn add_key_doubts(
     collector: &mut DoubtCollector<'_>,
     reach: &DoubtReach,
     command: &Command,
@@ -95,7 +100,7 @@ fn unfollowed_keys(collector: &DoubtCollector<'_>, file: FileId, words: &[&str])
 }
 
 /// Finds the Ansible tasks that edit a property file or a Kubernetes object.
-pub(super) fn in_tasks(collector: &mut DoubtCollector<'_>) {
+pub(super) fn find_in_tasks(collector: &mut DoubtCollector<'_>) {
     let reader = collector.reader;
     for file in reader.sources.ids().filter(|file| by_name::is_read_as_yaml(reader.sources.name(*file))) {
         let edits_file = reader.mentions(file, &FILE_MODULES) && reader.mentions(file, &[".properties"]);
@@ -104,16 +109,17 @@ pub(super) fn in_tasks(collector: &mut DoubtCollector<'_>) {
         }
         for tasks in YamlValue::documents(&reader.yaml(file)).iter().filter(|root| !root.list().is_empty()) {
             for (_, task) in tasks.walk() {
-                in_task(collector, task);
+                find_in_task(collector, task);
             }
         }
     }
 }
 
-fn in_task(collector: &mut DoubtCollector<'_>, task: &YamlValue) {
+/// Adds the doubts for a `task` that uses one of the [`FILE_MODULES`] or [`KUBERNETES_MODULES`].
+fn find_in_task(collector: &mut DoubtCollector<'_>, task: &YamlValue) {
     for (module, _) in task.entries() {
         // The name may include a collection, as in `ansible.builtin.lineinfile`.
-        let is_module = |known: &&str| known.strip_suffix(':') == module.as_str().rsplit('.').next();
+        let is_module = |name: &&str| name.strip_suffix(':') == module.as_str().rsplit('.').next();
         let reach = if KUBERNETES_MODULES.iter().any(is_module) {
             DoubtReach::Pods
         } else if FILE_MODULES.iter().any(is_module) {
@@ -146,12 +152,13 @@ fn words_of_task(task: &YamlValue) -> Vec<&str> {
 /// Finds edits of property files that have no `key=value`, such as `sed -i s/9093/9094/ server.properties` and
 /// `cat more >> server.properties`.
 fn find_property_edits(collector: &mut DoubtCollector<'_>, script: &Script) {
-    for edit in script.edits().iter().filter(|edit| is_for_server(edit.file.as_str())) {
+    for edit in script.edits().iter().filter(|edit| is_named_like_server_config(edit.file.as_str())) {
         let place = edit.words.first().unwrap_or(&edit.file).span();
         let appends_file = edit.appends && edit.program() == "cat" && edit.words.len() > 1;
         if !appends_file && !edit.is_sed() {
             continue;
         }
+        // An edit with `key=value` is found by the key that it names.
         if edit.words.iter().any(|word| word.as_str().contains('=')) {
             continue;
         }
@@ -171,21 +178,24 @@ fn find_property_edits(collector: &mut DoubtCollector<'_>, script: &Script) {
     }
 }
 
-fn is_for_server(file: &str) -> bool {
+fn is_named_like_server_config(file: &str) -> bool {
     starts_with_any(path::file_name(file), &["server", "broker", "controller", "kafka", "kraft"])
 }
 
 /// Finds replacements that match the value of a key in a manifest or a compose file, such as
 /// `sed s/9093/9094/ kafka.yaml | kubectl apply -f -`.
 fn find_yaml_replacements(collector: &mut DoubtCollector<'_>, script: &Script) {
-    for (file, pattern) in script.replacements().into_iter().filter(|(_, pattern)| pattern.len() > 2) {
+    for (file, pattern) in
+        script.replacements().into_iter().filter(|(_, pattern)| pattern.len() >= MIN_PATTERN_LENGTH)
+    {
         let place = file.span();
         for node in collector.nodes_near(&DoubtReach::All, place) {
             if node.process.is_none() || !collector.has_name(node, path::file_name(file.as_str())) {
                 continue;
             }
-            let has_pattern =
-                |key: &&str| node.settings.get(key).is_some_and(|own| own.value.as_str().contains(&pattern));
+            let has_pattern = |key: &&str| {
+                node.settings.get(key).is_some_and(|setting| setting.value.as_str().contains(&pattern))
+            };
             for key in CLUSTER_CRITICAL_KEYS.into_iter().filter(has_pattern) {
                 collector.add_to_node(node, DoubtCause::Edit.may_set(key, place));
             }

@@ -9,26 +9,30 @@ use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollec
 /// Options and patch paths with which kubectl may change settings without naming them.
 const OPAQUE_CHANGES: [&str; 6] = ["--patch-file", "--from=", "/env/", "/args", "/command", "envFrom"];
 
-pub(super) fn kubectl(collector: &mut DoubtCollector<'_>, command: &Command, call: &DeployToolCall<'_>) {
+pub(super) fn find_in_kubectl_call(
+    collector: &mut DoubtCollector<'_>,
+    command: &Command,
+    call: &DeployToolCall<'_>,
+) {
     let doubt = |aspect| DoubtCause::Command.may_change(aspect, command.span);
     match call.verb {
-        "apply" | "create" | "replace" => edits::set_keys(collector, &DoubtReach::Pods, command, None),
+        "apply" | "create" | "replace" => edits::add_key_doubts(collector, &DoubtReach::Pods, command, None),
         "autoscale" | "scale" => {
             let count = command.value("--replicas").and_then(|count| count.known_str()?.parse().ok());
             for object in named_objects(call) {
-                scale(collector, command, object, count);
+                add_scaling_doubts(collector, command, object, count);
             }
         }
-        "cp" => docker::copy(collector, command, DoubtReach::Pods),
+        "cp" => docker::add_copy_doubts(collector, command, DoubtReach::Pods),
         "edit" | "patch" | "set" => {
             for object in named_objects(call) {
-                change(collector, command, object);
+                add_patch_doubts(collector, command, object);
             }
         }
         "expose" => {
             let service = command
                 .value("--name")
-                .map_or(call.kind_and_name().map(|(_, name)| name), |own| own.known_str());
+                .map_or(call.kind_and_name().map(|(_, name)| name), |name| name.known_str());
             collector.add(DoubtReach::Pods, doubt(DoubtAspect::Names).with_subject(service));
         }
         // The arguments are `LOCAL:REMOTE`. A client on the host may mean the forwarded port, whatever else listens there.
@@ -43,18 +47,24 @@ pub(super) fn kubectl(collector: &mut DoubtCollector<'_>, command: &Command, cal
 }
 
 /// Adds a doubt about the number of pods, unless `count` is 0, which only stops the nodes, or is the number in the manifest.
-fn scale(collector: &mut DoubtCollector<'_>, command: &Command, object: NamedObject<'_>, count: Option<u32>) {
+fn add_scaling_doubts(
+    collector: &mut DoubtCollector<'_>,
+    command: &Command,
+    object: NamedObject<'_>,
+    count: Option<u32>,
+) {
     if count == Some(0) {
         return;
     }
     let model = collector.model;
     for node in collector.nodes_near(&DoubtReach::Pods, command.span) {
-        let own = model.process_of(node).map(|process| process.workload().name.as_str());
-        let is_other = object.name.zip(own).is_some_and(|(named, own)| named != own);
+        let workload = model.process_of(node).map(|process| process.workload().name.as_str());
+        let names_other_workload =
+            object.name.zip(workload).is_some_and(|(named, workload)| named != workload);
         let keeps_count = count.is_some() && model.pod(node).is_some() && count == model.replicas(node);
-        if !is_other && !keeps_count && object.may_match(model, node) {
+        if !names_other_workload && !keeps_count && object.may_match(model, node) {
             let doubt = DoubtCause::Command.may_change(DoubtAspect::Count, command.span);
-            collector.add(DoubtReach::Pods, doubt.with_workload(object.name.or(own)));
+            collector.add(DoubtReach::Pods, doubt.with_workload(object.name.or(workload)));
         }
     }
 }
@@ -68,22 +78,20 @@ fn patched_count(command: &Command) -> Option<u32> {
 }
 
 /// Adds the doubts for `kubectl edit`, `patch` or `set` on one object.
-fn change(collector: &mut DoubtCollector<'_>, command: &Command, object: NamedObject<'_>) {
+fn add_patch_doubts(collector: &mut DoubtCollector<'_>, command: &Command, object: NamedObject<'_>) {
     let NamedObject { kind, name, .. } = object;
-    if !collector
-        .nodes_near(&DoubtReach::Pods, command.span)
-        .iter()
-        .any(|node| object.may_match(collector.model, node))
-    {
+    let pods = collector.nodes_near(&DoubtReach::Pods, command.span);
+    if !pods.iter().any(|node| object.may_match(collector.model, node)) {
         return;
     }
-    let has_any = |signs: &[&str]| signs.iter().any(|sign| command.mentions(sign));
+    let mentions_any = |signs: &[&str]| signs.iter().any(|sign| command.mentions(sign));
     // The name only limits the doubt if the object is a workload, because any pod may read a ConfigMap.
-    edits::set_keys(collector, &DoubtReach::Pods, command, object.workload_kind().and(name));
+    edits::add_key_doubts(collector, &DoubtReach::Pods, command, object.workload_kind().and(name));
 
+    // With `-f`, the object is identified by the name of its manifest.
     let file = command.value("-f").map(|file| path::file_name(file.as_str()));
     let Some(name) = name.or(file) else { return };
-    if has_any(&["\"replicas", "/replicas", " replicas:", "{replicas:"]) {
+    if mentions_any(&["\"replicas", "/replicas", " replicas:", "{replicas:"]) {
         match file {
             Some(_) => {
                 collector.add(
@@ -91,17 +99,18 @@ fn change(collector: &mut DoubtCollector<'_>, command: &Command, object: NamedOb
                     DoubtCause::Edit.may_change(DoubtAspect::Count, command.span).with_workload(Some(name)),
                 );
             }
-            None => scale(collector, command, object, patched_count(command)),
+            None => add_scaling_doubts(collector, command, object, patched_count(command)),
         }
     }
-    if command.has_word("edit") || has_any(&OPAQUE_CHANGES) {
+    if command.has_word("edit") || mentions_any(&OPAQUE_CHANGES) {
         collector.add(
             DoubtReach::Pods,
             DoubtCause::Edit.may_change(DoubtAspect::Settings, command.span).with_workload(Some(name)),
         );
     }
 
-    if matches!(kind, "svc" | "service" | "services") && has_any(&["selector", "targetPort"]) {
+    // Redirecting the Service through which the controllers are reached may cut the nodes off from their quorum.
+    if matches!(kind, "svc" | "service" | "services") && mentions_any(&["selector", "targetPort"]) {
         for node in collector.nodes_near(&DoubtReach::Pods, command.span) {
             if reaches_quorum_through(node, name) {
                 collector.add_to_node(node, DoubtCause::Edit.may_change(DoubtAspect::Ports, command.span));
@@ -116,8 +125,12 @@ fn reaches_quorum_through(node: &Node, service: &str) -> bool {
         .is_some_and(|list| list.as_str().split(['@', '.', ':', ',']).any(|part| part == service))
 }
 
-pub(super) fn helm(collector: &mut DoubtCollector<'_>, command: &Command, call: &DeployToolCall<'_>) {
-    edits::set_keys(collector, &DoubtReach::Pods, command, None);
+pub(super) fn find_in_helm_call(
+    collector: &mut DoubtCollector<'_>,
+    command: &Command,
+    call: &DeployToolCall<'_>,
+) {
+    edits::add_key_doubts(collector, &DoubtReach::Pods, command, None);
     // The names of a chart's Services begin with the name of the release.
     if matches!(call.verb, "install" | "upgrade") {
         let release = call.arguments.first().and_then(|name| name.known_str());
@@ -128,9 +141,9 @@ pub(super) fn helm(collector: &mut DoubtCollector<'_>, command: &Command, call: 
     }
 }
 
-pub(super) fn kustomize(collector: &mut DoubtCollector<'_>, command: &Command) {
-    edits::set_keys(collector, &DoubtReach::Pods, command, None);
-    // `edit set replicas NAME=3`
+pub(super) fn find_in_kustomize_call(collector: &mut DoubtCollector<'_>, command: &Command) {
+    edits::add_key_doubts(collector, &DoubtReach::Pods, command, None);
+    // `kustomize edit set replicas NAME=3` changes the number of pods.
     for (name, _) in
         command.texts().skip_while(|word| *word != "replicas").filter_map(|word| word.split_once('='))
     {

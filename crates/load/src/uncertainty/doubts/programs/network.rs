@@ -6,10 +6,10 @@ use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollec
 const HOSTS_FILE: &str = "/etc/hosts";
 
 /// Adds a doubt for each port that `ssh`, `autossh`, `socat` or `cloudflared` forwards.
-pub(super) fn tunnel(collector: &mut DoubtCollector<'_>, command: &Command) {
+pub(super) fn find_tunnels(collector: &mut DoubtCollector<'_>, command: &Command) {
     let words = || command.texts();
     let ports: Vec<&str> = match command.program() {
-        // `-L [ADDRESS:]PORT:HOST:PORT`
+        // The forwarded port is the first one in `-L [ADDRESS:]PORT:HOST:PORT`, and likewise for `-R`.
         "ssh" | "autossh" => (words().zip(words().skip(1)))
             .filter(|(option, _)| option.starts_with('-') && option.ends_with(['L', 'R']))
             .filter_map(|(_, route)| route.rsplit(':').nth(2))
@@ -29,7 +29,8 @@ pub(super) fn tunnel(collector: &mut DoubtCollector<'_>, command: &Command) {
 }
 
 /// Finds the names that a script adds to the hosts file, as in `echo "127.0.0.1 kafka" | sudo tee -a /etc/hosts`.
-pub(super) fn hosts_file(collector: &mut DoubtCollector<'_>, script: &Script) {
+pub(super) fn find_hosts_file_entries(collector: &mut DoubtCollector<'_>, script: &Script) {
+    // The `echo` or `printf` whose output the current command may write.
     let mut last_print: Option<&Command> = None;
     for command in script.commands.iter().filter(|command| !command.only_starts_commands) {
         match command.program() {

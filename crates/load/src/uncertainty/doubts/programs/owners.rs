@@ -5,36 +5,40 @@ use crate::uncertainty::doubts::collector::{Doubt, DoubtAspect, DoubtCause, Doub
 use kraftlint_model::uncertainty::doubts::DoubtedClaim;
 use kraftlint_reading::text::HOLE;
 
-pub(super) fn in_command(collector: &mut DoubtCollector<'_>, command: &Command) {
+/// Adds the doubts for a command such as `chown` or `chmod`, also to the deployments that mount a sibling folder which it names.
+pub(super) fn find_in_command(collector: &mut DoubtCollector<'_>, command: &Command) {
     for doubt in permission_doubts(command) {
         let folder = path::parent(collector.reader.sources.name(command.span.file));
-        if let Some(beside) = doubt.subject.as_deref().and_then(|subject| sibling_folder(folder, subject)) {
-            collector.add(DoubtReach::Mounting(beside), doubt.clone());
+        if let Some(sibling) = doubt.subject.as_deref().and_then(|subject| sibling_folder(folder, subject)) {
+            collector.add(DoubtReach::Mounting(sibling), doubt.clone());
         }
         collector.add(DoubtReach::All, doubt);
     }
 }
 
-pub(super) fn in_guides(collector: &mut DoubtCollector<'_>) {
+/// Finds the changes in the code blocks of READMEs, which users run by hand.
+pub(super) fn find_in_guides(collector: &mut DoubtCollector<'_>) {
     let sources = &collector.reader.sources;
     let readmes = sources.ids().filter(|file| sources.name(*file).ends_with("README.md"));
     for line in readmes.flat_map(|file| code_lines(sources, file)) {
         for command in &line.commands {
-            in_command(collector, command);
+            find_in_command(collector, command);
         }
     }
 }
 
 /// Finds the changes of modes in Dockerfiles. Changes of owners are skipped, because they do not apply to mounted folders.
-pub(super) fn in_images(collector: &mut DoubtCollector<'_>) {
+pub(super) fn find_in_images(collector: &mut DoubtCollector<'_>) {
     let model = collector.model;
-    let of_nodes = model.nodes.iter().filter_map(|node| Some((node.process?, node.built_image.as_deref()?)));
-    let of_others = model.processes().filter_map(|(at, process)| Some((at, process.built.as_deref()?)));
-    for (at, built) in of_nodes.chain(of_others) {
-        let workload = model.process(at).map(|process| process.name.as_str());
+    let node_images =
+        model.nodes.iter().filter_map(|node| Some((node.process?, node.built_image.as_deref()?)));
+    let other_images =
+        model.processes().filter_map(|(process_ref, process)| Some((process_ref, process.built.as_deref()?)));
+    for (process_ref, built) in node_images.chain(other_images) {
+        let workload = model.process(process_ref).map(|process| process.name.as_str());
         for doubt in built.runs.iter().flat_map(|run| &run.actions().commands).flat_map(permission_doubts) {
             if doubt.about == DoubtedClaim::Aspect(DoubtAspect::Modes) {
-                collector.add(DoubtReach::Deployment(at.deployment), doubt.with_workload(workload));
+                collector.add(DoubtReach::Deployment(process_ref.deployment), doubt.with_workload(workload));
             }
         }
     }
@@ -45,10 +49,13 @@ fn permission_doubts(command: &Command) -> Vec<Doubt> {
     let mut words = command.texts();
     // `find` and `xargs` pass unknown paths to another program.
     let is_indirect = matches!(command.program(), "find" | "xargs");
-    let is_known =
+    let changes_permissions =
         |word: &&str| matches!(*word, "chown" | "chgrp" | "setfacl" | "chmod" | "install" | "mkdir");
-    let program =
-        if is_indirect { words.find(is_known) } else { words.next().map(path::file_name).filter(is_known) };
+    let program = if is_indirect {
+        words.find(changes_permissions)
+    } else {
+        words.next().map(path::file_name).filter(changes_permissions)
+    };
     let Some(program) = program else { return Vec::new() };
     let (options, operands): (Vec<&str>, Vec<&str>) = words.partition(|word| word.starts_with('-'));
     let owner_or_mode = operands.first().copied().unwrap_or_default();
@@ -64,6 +71,7 @@ fn permission_doubts(command: &Command) -> Vec<Doubt> {
     doubts
 }
 
+/// Returns what `program` may change. A `chmod` that may grant write access also counts as a change of owners.
 fn changed_aspects(program: &str, options: &[&str], owner_or_mode: &str) -> &'static [DoubtAspect] {
     let has_option = |letters: &[char]| options.iter().any(|option| option.contains(letters));
     match program {
@@ -94,16 +102,16 @@ fn path_pattern(written: &str) -> Option<String> {
 /// Returns the folder that a path enters after its leading `../`, such as `kafka` next to `folder` for `../kafka/bin/*.sh`. That folder
 /// may belong to another setup.
 fn sibling_folder(folder: &str, written: &str) -> Option<String> {
-    let below = Some(written.trim_start_matches("../")).filter(|below| below.len() < written.len())?;
+    let below = written.strip_prefix("../")?.trim_start_matches("../");
     let name = below.split('/').next()?;
     Some(path::join(folder, &[written.strip_suffix(below)?, name].concat()))
 }
 
 /// Parses each fenced or indented line of a Markdown file as a script.
 fn code_lines(sources: &Sources, file: FileId) -> Vec<Script> {
-    let all = script::text_of(file, sources.file(file).as_str());
+    let readme = script::text_of(file, sources.file(file).as_str());
     let mut is_fenced = false;
-    let lines = all.slice().split(b'\n').filter_map(|line| {
+    let lines = readme.slice().split(b'\n').filter_map(|line| {
         let text = line.as_str();
         let without_prompt = text.trim_start_matches([' ', '\t', '$']);
         is_fenced ^= without_prompt.starts_with("```");
