@@ -47,6 +47,7 @@ pub(super) fn find<'m>(workloads: &[WorkloadObject<'m>], services: &GroupService
             match object.kind.as_str() {
                 "Service" => checker.check_service(spec),
                 "PersistentVolumeClaim" => checker.check_claim(spec),
+                // Any other workload without a selector is skipped, as it may be a patch.
                 _ if object.is_kind("Pod") || spec.has("selector") => checker.check_workload(workload),
                 _ => {}
             }

@@ -64,7 +64,7 @@ pub(super) fn read<'m>(
     (deployment, overlay_doubts(group, &workloads))
 }
 
-/// Returns all workloads of a group whose folder mentions Kafka. In other groups, only Kafka and known neighbours are returned.
+/// Returns all workloads of a group whose folder mentions Kafka. In other groups, returns only Kafka and related programs, such as a UI.
 fn relevant_workloads<'m>(group: &'m ObjectGroup<'m>) -> Vec<WorkloadObject<'m>> {
     let mut workloads =
         Vec::from_iter(group.members.iter().filter_map(|object| WorkloadObject::new(group, object)));

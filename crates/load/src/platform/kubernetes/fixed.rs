@@ -1,4 +1,6 @@
 //! Reads the immutable fields of StatefulSets, claims and node pools, in a canonical form in which two revisions can be compared.
+//!
+//! Also provides that form for any YAML value, and the name and namespace that identify an object across revisions.
 
 use super::groups::ObjectGroup;
 use super::objects::KubernetesObject;
@@ -19,6 +21,7 @@ pub(super) fn stateful_set_spec(workload: &WorkloadObject<'_>) -> Option<Immutab
         return None;
     }
 
+    // Labels that an overlay adds also go into the selector, so they may repair a mismatch and make the selector unknown.
     let gets_labels = group.context.gets_labels(object);
     let pod_labels = spec.string_pairs("template.metadata.labels");
     if !gets_labels
@@ -35,6 +38,7 @@ pub(super) fn stateful_set_spec(workload: &WorkloadObject<'_>) -> Option<Immutab
     };
     let mut fields =
         vec![field("selector", ""), field("serviceName", ""), field("podManagementPolicy", "OrderedReady")];
+    // `whenScaled` is not immutable. It is only listed, as a hole, to record that the claims may or may not be kept.
     if !is_retention_when_scaled_known(workload) {
         fields.push(("whenScaled", Text::hole(identity.name.span())));
     }

@@ -62,6 +62,7 @@ fn add_groups<'m>(
     let mentions_kafka = objects.iter().any(|object| object.root.mentions_kafka());
     let local_service_names: HashSet<&str> =
         objects.iter().filter(|object| object.is_kind("Service")).map(|service| service.name()).collect();
+    // A chart or an overlay applies all that it generates, so its files are never alternatives.
     let alternatives = match generated {
         Some(_) => vec![Partition { members: objects, shared: Vec::new() }],
         None => split_alternative_files(&objects),

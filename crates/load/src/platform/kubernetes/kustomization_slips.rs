@@ -40,6 +40,7 @@ pub(crate) fn find(reader: &Reader<'_>, model: &Model, objects: &KubernetesObjec
         };
 
         // A template need not be valid YAML before another program has rendered it.
+        // An error that is already reported as an unread deployment is not repeated.
         if !is_template(tree.source())
             && !model.unread_deployments.iter().any(|reported| reported.span == parse_error.span)
         {

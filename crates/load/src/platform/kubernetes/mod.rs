@@ -88,11 +88,11 @@ pub(crate) fn read(
     model.unparsable_manifests = broken_manifests_without_nodes(&reader.sources, &objects);
 
     // From here on, the output of Helm and Kustomize takes the place of their input.
-    let mut releases = ReleaseNameResolver { routes: &routes, applied: &mut model.applied };
+    let mut release_names = ReleaseNameResolver { routes: &routes, applied: &mut model.applied };
     let mut rendered =
-        render::render_charts_and_overlays(reader, &mut objects, &charts, &written_files, &mut releases);
+        render::render_charts_and_overlays(reader, &mut objects, &charts, &written_files, &mut release_names);
     rendered.inputs.extend(dropped);
-    releases.applied.not_rendered = rendered.failed_files(&reader.sources);
+    release_names.applied.not_rendered = rendered.failed_files(&reader.sources);
     let candidates = &rendered.replace_inputs_with_outputs(&reader.sources, &written_files);
 
     let overlays = KustomizeOverlays::find(reader, &objects);
@@ -109,7 +109,7 @@ pub(crate) fn read(
         &overlays,
         &mut objects,
         &budget,
-        &mut releases,
+        &mut release_names,
     );
     model.chart_notes = std::mem::take(&mut rendered.notes);
 
@@ -168,8 +168,7 @@ fn add_deployments(
 ) {
     let Manifests { objects, overlays, rendered, .. } = manifests;
     let strimzi = InstalledOperators::find(&STRIMZI, reader, candidates, objects);
-    let pods = objects.applied(&reader.sources).filter_map(|(_, object)| object.pod_template());
-    let containers = pods.flat_map(|pod| pod.items("spec.containers"));
+    let containers = objects.applied(&reader.sources).flat_map(|(_, object)| object.containers());
     let custom_images = custom_image_names(containers.map(|container| container.str("image")));
     let builds = ImageBuilds::find(reader, model, candidates, &custom_images, InferFromFolderName::Yes);
     let context = ManifestContext::new(reader, objects, overlays, scripts, &builds, &strimzi, budget);

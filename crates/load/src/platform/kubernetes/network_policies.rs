@@ -29,6 +29,7 @@ pub(super) fn read(group: &ObjectGroup<'_>, direction: PolicyDirection) -> Vec<N
         } else if object.kind.as_str().ends_with("NetworkPolicy")
             || (overlay_adds_labels && object.pod_template().is_some())
         {
+            // This covers patched policies and other kinds, such as `CiliumNetworkPolicy`, and workloads whose labels are unknown.
             policies.push(unknown_policy(object));
         }
     }

@@ -12,12 +12,12 @@ use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::storage::mounts::providing_mount;
 use kraftlint_model::{Pod, PodCommand, Probe, ProbeAction, ProcessPhase, StatefulSet};
 
-/// Reads the pod of `workload` that runs `processes`. `main_index` is the index of its main process in the deployment.
+/// Reads the pod of `workload` that runs `processes`. `main_process_index` is an index into the deployment's processes.
 pub(super) fn read<'m>(
     workload: &'m WorkloadObject<'m>,
     services: &GroupServices<'m>,
     processes: &[Process],
-    main_index: usize,
+    main_process_index: usize,
 ) -> Pod {
     let WorkloadObject { group, object, spec, main: container, .. } = *workload;
     let ordinal = processes.first().and_then(|process| process.instance.ordinal);
@@ -25,15 +25,21 @@ pub(super) fn read<'m>(
         object.is_kind("StatefulSet") && object.root.str("spec.podManagementPolicy") != "Parallel";
     // A custom entrypoint may expand or rewrite any variable.
     let has_custom_entrypoint = workload::has_custom_entrypoint(group, container);
+    let (unexpanded_variables, name_variables) = if has_custom_entrypoint {
+        (Vec::new(), Vec::new())
+    } else {
+        (unexpanded::find(workload), variables::pod_name_variables(container))
+    };
     let is_applied_as_written = object.is_complete() && !group.has_patches();
 
     Pod {
-        process: main_index,
+        process: main_process_index,
         kind: object.kind.to_string(),
         hostname: hostname(workload),
         readiness: container.span("readinessProbe"),
         starts_in_order,
         waits_for_deletion: object.root.str("spec.updateStrategy.type") == "OnDelete",
+        // With ordered startup, the next pod is only created once this port accepts connections.
         awaited_port: if starts_in_order {
             probed_port(container, container.lookup("readinessProbe.tcpSocket"))
         } else {
@@ -51,14 +57,11 @@ pub(super) fn read<'m>(
             .collect(),
         stateful_set: read_stateful_set(workload),
         fixed_spec: fixed::stateful_set_spec(workload),
-        unexpanded_variables: if has_custom_entrypoint { Vec::new() } else { unexpanded::find(workload) },
-        name_variables: if has_custom_entrypoint {
-            Vec::new()
-        } else {
-            variables::pod_name_variables(container)
-        },
+        unexpanded_variables,
+        name_variables,
         may_change_disk_owner: may_change_disk_owner(workload, processes),
         has_fs_group: spec.has("securityContext.fsGroup"),
+        // A command that names the folder is assumed to remove it, as `rm -rf /data/lost+found` does.
         removes_lost_found: mentions_lost_and_found(workload),
         non_executable_file: non_executable_command(workload),
         labels: labels_if_single_container(workload),
@@ -153,6 +156,7 @@ fn probed_port(container: &YamlValue, handler: &YamlValue) -> Option<Text> {
     }
 }
 
+/// Reads the `command` and `args` of `container`, with its mounts. Returns `None` if it has neither.
 fn read_command<'m>(workload: &'m WorkloadObject<'m>, container: &'m YamlValue) -> Option<PodCommand> {
     let words = workload::command_words(container);
     if words.is_empty() {

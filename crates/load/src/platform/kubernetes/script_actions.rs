@@ -39,7 +39,7 @@ impl ScriptActions {
         let kafka_objects = objects.written.iter().filter(|object| object.root.mentions_kafka());
         let kafka_folders: HashSet<&str> =
             kafka_objects.flat_map(|object| path::upwards(reader.sources.name(object.file()))).collect();
-        // A file applies to the nearest folder above it that has manifests for Kafka below it.
+        // A sign of a local cluster in `app/scripts/up.sh` covers `app`, if that is the nearest folder that contains Kafka manifests.
         let scope_of = |file: FileId| {
             let mut folders = path::upwards(path::parent(reader.sources.name(file)));
             folders.find(|folder| kafka_folders.contains(folder)).unwrap_or("").to_owned()

@@ -24,6 +24,7 @@ pub(super) fn find(
     services: &GroupServices<'_>,
     process: &Process,
 ) -> Option<ServiceLink> {
+    // `enableServiceLinks: false` turns the injection off.
     if workload.spec.has("enableServiceLinks") && !workload.spec.is_true("enableServiceLinks") {
         return None;
     }

@@ -53,6 +53,7 @@ pub(super) fn with_holes_except(value: &Text, is_expanded_in_pod: impl Fn(&str) 
         result.push_hole(value.slice().range(range).span());
         copied_until = search_from;
     }
+    // No placeholder was replaced.
     if copied_until == 0 {
         return value.clone();
     }

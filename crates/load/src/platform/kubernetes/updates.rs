@@ -21,8 +21,9 @@ pub(super) fn read<'m>(
 ) -> HashMap<String, UpdateLimits> {
     let mut limits_by_name = HashMap::default();
     for workload in workloads.iter().filter(|workload| ordinals::may_be_node(workload)) {
-        let objects =
-            related_objects(workload, services).into_iter().filter_map(|object| fixed_object(group, object));
+        let objects = related_objects(workload, services)
+            .into_iter()
+            .filter_map(|object| restricted_object(group, object));
         let limits = UpdateLimits {
             objects: objects.collect(),
             first_updated_ordinal: first_updated_ordinal(workload).unwrap_or(0),
@@ -33,7 +34,7 @@ pub(super) fn read<'m>(
     for object in &group.members {
         // Only the resources of Confluent's operator have `dataVolumeCapacity`.
         if kinds::defines_nodes(object) && object.root.has("spec.dataVolumeCapacity") {
-            let objects = Vec::from_iter(fixed_object(group, object));
+            let objects = Vec::from_iter(restricted_object(group, object));
             limits_by_name
                 .insert(object.name().to_owned(), UpdateLimits { objects, first_updated_ordinal: 0 });
         }
@@ -78,7 +79,7 @@ fn first_updated_ordinal(&WorkloadObject { group, object, .. }: &WorkloadObject<
 /// Returns the identity and the restricted fields of `object`. A field that an overlay or a script may change is a hole.
 ///
 /// Returns `None` if the object is incomplete, is recreated rather than updated, or has no such fields.
-fn fixed_object(group: &ObjectGroup<'_>, object: &KubernetesObject) -> Option<RestrictedObject> {
+fn restricted_object(group: &ObjectGroup<'_>, object: &KubernetesObject) -> Option<RestrictedObject> {
     if !object.is_complete() || is_recreated_on_change(object) {
         return None;
     }

@@ -1,4 +1,5 @@
-//! Validates the objects that mention Kafka against the schemas of Kubernetes and of the operators.
+//! Validates the objects that mention Kafka against the schemas of Kubernetes and of the operators, and finds their misspelt keys,
+//! repeated keys and selectors that miss their own pods.
 
 use super::duplicate_objects;
 use super::field_paths::{PathStep, for_each_match, format_path};
@@ -131,9 +132,9 @@ fn check_requirement(requirement: FieldRequirement, value: &YamlValue) -> Option
         }
         FieldRequirement::OneOf(allowed) => {
             // Text such as `SERVICE_TYPE` or `${type}` may be a placeholder.
-            let is_literal = text.contains(char::is_lowercase)
+            let is_plain_word = text.contains(char::is_lowercase)
                 && text.chars().all(|c| c.is_alphanumeric() || "-, ".contains(c));
-            if !is_literal || allowed.contains(&text) {
+            if !is_plain_word || allowed.contains(&text) {
                 return None;
             }
             Some(FieldFlaw::NotOneOf(text.to_owned(), allowed))

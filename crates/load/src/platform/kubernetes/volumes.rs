@@ -83,6 +83,7 @@ impl<'m> MountedVolume<'m> {
         let mut files = Vec::new();
         for source in self.volume.items("projected.sources").iter().chain([self.volume]) {
             let source = source.lookup("secret");
+            // A plain Secret volume has `secretName`, whereas a projected source has `name`.
             let Some(name) = source.lookup("secretName").scalar().or(source.lookup("name").scalar()) else {
                 continue;
             };
@@ -133,6 +134,7 @@ impl<'m> MountedVolume<'m> {
                 Some(_) => continue,
                 None => Text::decoded(format!("{folder}/{file}"), self.target.span()),
             };
+            // A template tag in a shell script, such as `{{ port }}`, stands for unknown text.
             let content = if by_name::has_sh_extension(file) {
                 jinja::replace_tags_with_holes(&content)
             } else {
@@ -161,6 +163,8 @@ impl<'m> MountedVolume<'m> {
     }
 
     /// Returns `true` if the volume is an `emptyDir` in which only the command of `container` can create files.
+    ///
+    /// That is not known if a template, a patch or a `postStart` hook may add another writer.
     pub(super) fn starts_empty(&self, container: &YamlValue) -> bool {
         let WorkloadObject { group, object, spec, .. } = self.workload;
         let is_empty_dir = self.volume.has("emptyDir") && !self.is_claim_template;
@@ -187,8 +191,8 @@ impl<'m> MountedVolume<'m> {
         let creates_host_folder = matches!(host_path.str("type"), "" | "DirectoryOrCreate");
 
         let claim = if self.claim.is_some() && bound_host_volume.is_none() {
-            let is_by_hand = class.is_some_and(|class| self.is_provisioned_manually(class.as_str()));
-            Some(VolumeClaim { class: class.cloned(), is_provisioned_by_hand: is_by_hand })
+            let is_provisioned_by_hand = class.is_some_and(|class| self.has_no_provisioner(class.as_str()));
+            Some(VolumeClaim { class: class.cloned(), is_provisioned_by_hand })
         } else {
             None
         };
@@ -238,13 +242,14 @@ impl<'m> MountedVolume<'m> {
         path::child(owner.namespace.as_ref().map_or("", Text::as_str), &claim_name)
     }
 
-    /// Returns the name in the manifest of the claim. Claims are often kept in another folder, so that they outlive the workload.
+    /// Returns `metadata.name` of the PersistentVolumeClaim that the volume refers to, even if its manifest is in another folder.
     fn claim_object_name(&self) -> Option<Text> {
         let name = self.volume.lookup("persistentVolumeClaim.claimName").scalar()?.as_str();
         Some(self.workload.group.get_in_any_folder("PersistentVolumeClaim", name)?.name_text())
     }
 
-    fn is_provisioned_manually(&self, storage_class: &'m str) -> bool {
+    /// Returns `true` if the manifests define `storage_class` without a provisioner, so that its volumes are prepared by hand.
+    fn has_no_provisioner(&self, storage_class: &'m str) -> bool {
         let definition = self.workload.group.context.unique_object("StorageClass", storage_class);
         definition.is_some_and(|class| class.root.str("provisioner") == "kubernetes.io/no-provisioner")
     }
@@ -271,6 +276,7 @@ impl<'m> MountedVolume<'m> {
         self.hole_if_unknown(self.volume.lookup(field))
     }
 
+    /// Returns a hole at the location of `value` if any part of it is unknown, and `None` otherwise.
     fn hole_if_unknown(&self, value: &YamlValue) -> Option<Text> {
         let text = fixed::canonical_text(value, &self.name);
         if text.known_str().is_some() { None } else { Some(text) }
@@ -296,7 +302,9 @@ fn select_items(data: Vec<(Text, Text)>, source: &YamlValue) -> Vec<VolumeFile> 
     }
 }
 
-/// Returns the decoded entries of `secret` that contain `KafkaServer` and have no template tags.
+/// Returns the entries of `secret` that contain `KafkaServer` and have no template tags.
+///
+/// Of the Base64 entries in `data`, only those with `jaas` or `.conf` in their key are decoded, unless `stringData` overrides them.
 fn server_jaas_entries(secret: &YamlValue) -> Vec<(Text, Text)> {
     let mut entries = secret.pairs("stringData");
     for (key, value) in secret.pairs("data") {

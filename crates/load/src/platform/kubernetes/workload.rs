@@ -44,7 +44,7 @@ impl<'m> WorkloadObject<'m> {
     }
 }
 
-/// Returns `true` if an init container keeps running next to the other containers.
+/// Returns `true` if an init container keeps running next to the other containers. Its only valid `restartPolicy` is `Always`.
 pub(super) fn is_sidecar(init_container: &YamlValue) -> bool {
     init_container.has("restartPolicy")
 }

@@ -85,6 +85,7 @@ fn from_flux_resource(file: &str, object: &KubernetesObject) -> Option<AppliedPa
         prunes: prunes && !spec.is_true("suspend"),
         ..ManifestApplier::default()
     };
+    // `targetNamespace` overrides every object's namespace in a Kustomization, but is only the default in a HelmRelease.
     let namespace = spec.text("targetNamespace");
     let (forced_namespace, default_namespace) =
         if is_release { (None, namespace) } else { (namespace, None) };
@@ -112,6 +113,7 @@ fn from_application(
 ) -> Vec<AppliedPath> {
     let fill_text = |text: Text| Text::decoded(parameters.fill(text.as_str()), text.span());
     let name = parameters.fill(application.str("metadata.name"));
+    // With this finalizer, deleting the Application also deletes its objects.
     let has_finalizer =
         application.lookup("metadata.finalizers").scalars_containing("resources-finalizer").next().is_some();
 

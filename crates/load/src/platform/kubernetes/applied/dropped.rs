@@ -9,7 +9,7 @@ use super::super::charts::files_deploy_kafka;
 use crate::shared::prelude::*;
 use kraftlint_model::kubernetes::applied::{AppliedManifests, ManifestApplier};
 
-/// Returns the files that the change stops applying. Adds a doubt to `after` where the effect on Kafka's files is unclear.
+/// Returns the files that the change stops applying. Adds an assumption to `after` where the effect on Kafka's files is unclear.
 pub(crate) fn find_dropped_files(reader: &Reader<'_>, after: &mut AppliedManifests) -> HashSet<FileId> {
     let Some(earlier) = reader.options.earlier else { return HashSet::default() };
     let mut comparison = Comparison::new(reader, &earlier.model.applied, after);
@@ -25,9 +25,9 @@ pub(crate) fn find_dropped_files(reader: &Reader<'_>, after: &mut AppliedManifes
         }
     }
 
-    let Comparison { dropped_files, doubts, .. } = comparison;
+    let Comparison { dropped_files, assumptions, .. } = comparison;
     let dropped_files = dropped_files.iter().filter_map(|file| reader.sources.find(file)).collect();
-    after.assumptions.extend(doubts);
+    after.assumptions.extend(assumptions);
     dropped_files
 }
 
@@ -46,7 +46,7 @@ struct Comparison<'c> {
     /// The titles of the appliers that applied a file with Kafka nodes before the change.
     kafka_appliers: HashSet<&'c str>,
     dropped_files: HashSet<&'c str>,
-    doubts: BTreeSet<String>,
+    assumptions: BTreeSet<String>,
 }
 
 impl<'c> Comparison<'c> {
@@ -67,11 +67,11 @@ impl<'c> Comparison<'c> {
             }
         }
 
-        let (dropped_files, doubts) = (HashSet::default(), BTreeSet::new());
-        Comparison { reader, before, after, newly_applied, kafka_appliers, dropped_files, doubts }
+        let (dropped_files, assumptions) = (HashSet::default(), BTreeSet::new());
+        Comparison { reader, before, after, newly_applied, kafka_appliers, dropped_files, assumptions }
     }
 
-    /// Marks `file` as dropped, or adds a doubt, if its appliers have changed.
+    /// Marks `file` as dropped, or adds an assumption, if its appliers have changed.
     fn check_file(&mut self, file: &'c str) {
         let Some(old_appliers) = self.before.files.get(file) else { return };
         let Some(new_appliers) = self.after.files.get(file) else { return };
@@ -82,7 +82,7 @@ impl<'c> Comparison<'c> {
         if let Some(gained) = difference(&active_appliers, old_appliers).first() {
             let starts_being_applied = old_appliers.is_empty() && has_applier(self.before, gained);
             if starts_being_applied && may_affect_nodes(self.reader, file) {
-                self.doubts.insert(format!(
+                self.assumptions.insert(format!(
                     "{} now applies {file}, which was compared as if it were already deployed",
                     gained.title
                 ));
@@ -92,14 +92,14 @@ impl<'c> Comparison<'c> {
 
         for lost in difference(old_appliers, &active_appliers) {
             if !self.implies_deletion(lost)
-                || active_appliers.iter().any(|remaining| self.covers_for(remaining, lost))
+                || active_appliers.iter().any(|remaining| self.keeps_deployed(remaining, lost))
             {
                 continue;
             }
             if !self.may_apply_replacement(lost, file) {
                 self.dropped_files.insert(file);
             } else if self.kafka_appliers.contains(lost.title.as_str()) {
-                self.doubts.insert(format!(
+                self.assumptions.insert(format!(
                     "what {} applies now was not compared with what it applied before",
                     lost.title
                 ));
@@ -127,8 +127,9 @@ impl<'c> Comparison<'c> {
 
     /// Returns `true` if `remaining` keeps a file deployed that `lost` no longer applies.
     ///
-    /// Otherwise the two appliers are separate environments, and one of them loses the file.
-    fn covers_for(&self, remaining: &ManifestApplier, lost: &ManifestApplier) -> bool {
+    /// It does if it installs a chart, applies a subfolder of `lost`, includes `lost`, or is a GitOps resource while `lost` is not.
+    /// Otherwise the two appliers are taken for separate environments, such as `dev` and `prod`, and one of them loses the file.
+    fn keeps_deployed(&self, remaining: &ManifestApplier, lost: &ManifestApplier) -> bool {
         // Each release of a chart is compared on its own.
         let installs_chart = self.after.files.contains_key(&path::child(&remaining.path, "Chart.yaml"));
         let applies_subfolder = remaining.path != lost.path && path::is_below(&remaining.path, &lost.path);
@@ -153,7 +154,7 @@ impl<'c> Comparison<'c> {
     }
 }
 
-/// Returns `true` if `applier` exists in `revision`. Every applier has an entry in `unfollowed`, even if that is empty.
+/// Returns `true` if `applier` exists in `revision`. Every applier has an entry in `unfollowed_references`, even if that is empty.
 fn has_applier(revision: &AppliedManifests, applier: &ManifestApplier) -> bool {
     revision.unfollowed_references.contains_key(&applier.title)
 }

@@ -71,9 +71,9 @@ impl ReleaseNameResolver<'_> {
             };
         }
 
-        let used = release.rendered_with.clone();
+        let rendered_with = release.rendered_with.clone();
         self.applied.releases.entry(identity).or_default().push(release);
-        Some(used)
+        Some(rendered_with)
     }
 
     /// Returns `true` if the release has an installer, its chart is applied, or a deployer that is new since `before` may apply it.
@@ -102,7 +102,9 @@ impl ReleaseNameResolver<'_> {
         }
     }
 
-    /// Returns the name or namespace to render `new_release` with, and adds a doubt about `file` if that may hide a real change.
+    /// Returns the name or namespace to render `new_release` with, and records an assumption about `file` if that may hide a change.
+    ///
+    /// The new value is only used if both revisions state one, and the earlier revision was not rendered with a placeholder.
     fn choose_comparable(
         &mut self,
         part: NamePart,
@@ -112,21 +114,21 @@ impl ReleaseNameResolver<'_> {
     ) -> Option<String> {
         let old_stated = part.get(&old_release.stated);
         let new_stated = part.get(&new_release.stated);
-        let old_used = part.get(&old_release.rendered_with);
+        let old_rendered = part.get(&old_release.rendered_with);
         let are_both_stated = old_stated.is_some() && new_stated.is_some();
-        if are_both_stated && old_used.is_some() {
+        if are_both_stated && old_rendered.is_some() {
             return new_stated.cloned();
         }
 
-        let hides_change =
-            old_stated != new_stated && (are_both_stated || part.get(&new_release.rendered_with) != old_used);
+        let hides_change = old_stated != new_stated
+            && (are_both_stated || part.get(&new_release.rendered_with) != old_rendered);
         if hides_change {
             let label = part.label();
             self.applied.assumptions.insert(format!(
                 "{file}: the {label} of its release was not compared; with another one, the nodes start empty"
             ));
         }
-        old_used.cloned()
+        old_rendered.cloned()
     }
 }
 

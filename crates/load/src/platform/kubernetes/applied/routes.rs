@@ -26,7 +26,7 @@ pub(crate) fn find_routes(
         return ApplyRoutes::default();
     }
 
-    let mut search = Search::new(reader, candidates, objects, applied);
+    let mut search = RouteSearch::new(reader, candidates, objects, applied);
     for object in &objects.written {
         search.follow_deployer(object);
     }
@@ -74,7 +74,8 @@ impl ApplyRoutes {
     }
 }
 
-struct Search<'s> {
+/// Follows applied paths through folders and kustomizations, and collects the routes of the files that they reach.
+struct RouteSearch<'s> {
     sources: &'s Sources,
     paths: YamlPaths<'s>,
     kustomizations_by_folder: BTreeMap<&'s str, &'s KubernetesObject>,
@@ -83,13 +84,13 @@ struct Search<'s> {
     routes: ApplyRoutes,
 }
 
-impl<'s> Search<'s> {
+impl<'s> RouteSearch<'s> {
     fn new(
         reader: &'s Reader<'_>,
         candidates: &[(Candidate, FileId)],
         objects: &'s KubernetesObjects,
         applied: &'s mut AppliedManifests,
-    ) -> Search<'s> {
+    ) -> RouteSearch<'s> {
         let sources = &reader.sources;
         let mut kustomizations_by_folder = BTreeMap::new();
         for object in objects.written.iter().filter(|object| is_kustomization(sources.name(object.file()))) {
@@ -107,7 +108,7 @@ impl<'s> Search<'s> {
         }
 
         let paths = YamlPaths::new(reader.names.root, candidates);
-        Search {
+        RouteSearch {
             sources,
             paths,
             kustomizations_by_folder,
@@ -189,6 +190,7 @@ impl<'s> Search<'s> {
 
             let children = match self.kustomizations_by_folder.get(entry.as_str()) {
                 Some(kustomization) => {
+                    // The outermost `namespace` wins, because Kustomize applies it last.
                     route.forced_namespace =
                         route.forced_namespace.or_else(|| kustomization.root.text("namespace"));
                     self.kustomization_entries(&entry, kustomization)
@@ -216,7 +218,9 @@ impl<'s> Search<'s> {
         paths
     }
 
-    /// Returns the files that `start` applies in a `folder` without a kustomization. A subfolder that has one replaces its files.
+    /// Returns the files that `start` applies in a `folder` without a kustomization. A chart applies all its files.
+    ///
+    /// A subfolder with a kustomization is returned in place of the files in it.
     fn folder_entries(&self, folder: &str, start: &AppliedPath) -> Vec<String> {
         let is_chart = self.paths.contains(&path::child(folder, "Chart.yaml"));
         let mut paths = Vec::new();

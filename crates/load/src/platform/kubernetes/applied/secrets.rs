@@ -18,11 +18,11 @@ pub(crate) fn record_secrets(sources: &Sources, objects: &KubernetesObjects, app
         };
 
         if let Some(name) = created_secret(object) {
-            let login = object.root.text("spec.authentication.type");
+            let authentication_type = object.root.text("spec.authentication.type");
             let cluster = object.root.lookup("metadata.labels").get(CLUSTER_LABEL).as_str().to_owned();
             applied.secrets.entry(name.to_owned()).or_default().push(SecretSource {
                 location,
-                authentication_type: login,
+                authentication_type,
                 cluster,
             });
         } else if is_running_program(object) {

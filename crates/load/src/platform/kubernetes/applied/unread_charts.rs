@@ -6,7 +6,7 @@ use crate::shared::prelude::*;
 use kraftlint_model::kubernetes::applied::{AppliedManifests, ReleaseName};
 use kraftlint_reading::source::role_of;
 
-/// Records the release and the values files of each of the `installs`, and adds a doubt if a release of the earlier revision is gone.
+/// Records the release and the values files of each of the `installs`, and an assumption if a release of the earlier revision is gone.
 pub(crate) fn record_releases(
     reader: &Reader<'_>,
     charts: &ChartFolders,
@@ -45,7 +45,7 @@ pub(crate) fn record_releases(
     }
 
     if let Some(earlier) = reader.options.earlier {
-        add_doubts_for_lost_releases(&earlier.model.applied, applied);
+        add_assumptions_for_lost_releases(&earlier.model.applied, applied);
     }
 }
 
@@ -61,8 +61,8 @@ fn files_with_values<'s>(sources: &'s Sources, install: &ChartInstall) -> impl I
     files.map(|file| sources.name(*file))
 }
 
-/// Adds a doubt for each chart that is still installed, but no longer under one of its earlier names and namespaces.
-fn add_doubts_for_lost_releases(before: &AppliedManifests, after: &mut AppliedManifests) {
+/// Records an assumption for each chart that is still installed, but no longer under one of its earlier names and namespaces.
+fn add_assumptions_for_lost_releases(before: &AppliedManifests, after: &mut AppliedManifests) {
     for (chart, old_names) in &before.unread_releases {
         let Some(new_names) = after.unread_releases.get(chart) else { continue };
         if old_names.iter().any(|name| !new_names.contains(name)) {

@@ -9,7 +9,7 @@ use super::routes::ApplyRoutes;
 use crate::shared::prelude::*;
 use kraftlint_reading::comments;
 
-/// The routes in which a manifest may be applied without a kustomization that lists it.
+/// The ways in which a manifest may be applied although no kustomization lists it.
 pub(crate) struct NonKustomizeAppliers<'a> {
     reader: &'a Reader<'a>,
     routes: &'a ApplyRoutes,

@@ -88,6 +88,9 @@ fn is_probably_for_chart(name: &str, values: &YamlValue) -> bool {
             .all(|key| has_only_chart_keys(values.get(key), key))
 }
 
+/// Returns `true` if `values` have one of the [`KAFKA_ONLY_KEYS`], or one of the [`AMBIGUOUS_KEYS`] and a second sign of Kafka.
+///
+/// That sign is a `name` such as `kafka-values.yaml`, the key `kraft` or `listeners.client`, or a mention of a Kafka setting.
 fn is_for_kafka(name: &str, values: &YamlValue) -> bool {
     let has_any = |keys: &[&str]| keys.iter().any(|key| values.has(key));
     if has_any(&KAFKA_ONLY_KEYS) {

@@ -43,7 +43,22 @@ pub(super) fn find_installs(
         }
     }
 
-    // Charts and values that no file installs are assumed to be installed by hand.
+    installs.extend(manual_installs(reader, candidates, objects, &charts, &used_files));
+    disambiguate_folders(reader, &mut installs);
+    installs
+}
+
+/// Returns the installations of the umbrella charts and values files that are not among the `used_files`.
+///
+/// No file installs these, so they are assumed to be installed by hand.
+fn manual_installs(
+    reader: &Reader<'_>,
+    candidates: &[(Candidate, FileId)],
+    objects: &KubernetesObjects,
+    charts: &HashMap<&str, LocalChart>,
+    used_files: &HashSet<FileId>,
+) -> Vec<ChartInstall> {
+    let mut installs = Vec::new();
     for (name, file) in yaml_files(candidates) {
         if used_files.contains(&file) || !objects.written_in(file).is_empty() {
             continue;
@@ -58,8 +73,6 @@ pub(super) fn find_installs(
             Some(LocalChart::Unrelated) | None => {}
         }
     }
-
-    disambiguate_folders(reader, &mut installs);
     installs
 }
 

@@ -36,6 +36,7 @@ pub(super) fn add_objects(
     if let Err(limit) = charge_budget(install, &release.versions, budget) {
         let consequence = "this release of Bitnami's chart was not checked";
         reader.log.left_out.push(over_limit_gap(limit, install.place, consequence));
+        // The gap already explains why the release has no nodes.
         release.missing_input = None;
         return;
     }
@@ -90,7 +91,8 @@ fn generate(install: &ChartInstall, versions: &[ChartVersion], objects: &Kuberne
     }
 
     // Argo CD renders the chart at each sync, so a random cluster id changes each time.
-    let redrawn_id =
+    // This is only recorded if a single chart version is possible.
+    let random_cluster_id =
         if install.is_synced_by_argo && older.is_empty() { chart::random_cluster_id(newest) } else { None };
     let values_file = install.value_files.last().copied().unwrap_or(install.place.file);
     Outcome::Generated(Box::new(GeneratedObjects {
@@ -103,13 +105,14 @@ fn generate(install: &ChartInstall, versions: &[ChartVersion], objects: &Kuberne
         folder: install.folder.clone(),
         installers: Vec::from_iter(install.installer()),
         objects: manifests.into_iter().filter_map(KubernetesObject::from_value).collect(),
+        // A file that also has Kubernetes objects is still applied as written.
         inputs: install
             .value_files
             .iter()
             .copied()
             .filter(|file| objects.written_in(*file).is_empty())
             .collect(),
-        random_values: redrawn_id.into_iter().collect(),
+        random_values: random_cluster_id.into_iter().collect(),
     }))
 }
 

@@ -22,6 +22,8 @@ pub(super) const CONFIG_MAP_VOLUME: &str = "kafka-configmaps";
 pub(super) const SECRET_CONFIG_VOLUME: &str = "kafka-secret-config";
 
 /// Mounts the completed `server.properties` into `process`, if the workload has the chart's init container.
+///
+/// That container is recognised by its variable `KAFKA_MIN_ID`.
 pub(super) fn mount_server_properties<'m>(
     workload: &'m WorkloadObject<'m>,
     ordinal: Option<usize>,
@@ -63,11 +65,13 @@ impl<'m> InitContainer<'m> {
             properties.set("broker.id", &id);
         }
 
+        // Without the placeholder, the user has written `advertised.listeners`, and it stays as it is.
         if template.as_str().contains(ADDRESS_PLACEHOLDER)
             && let Some(advertised) = self.advertised_listeners_with_external(&properties)
         {
             properties.set("advertised.listeners", &advertised);
         }
+        // The init container takes the passwords of the key stores from a Secret.
         if let Some(span) = properties.get("ssl.keystore.location").map(Slice::span) {
             properties.set("ssl.keystore.password", &Text::hole(span));
             properties.set("ssl.truststore.password", &Text::hole(span));

@@ -67,7 +67,7 @@ pub(super) fn intersect_files(left: &Text, right: &Text) -> Text {
 
         match key {
             Some(key) if !line_sets.iter().all(|set| set.contains(line.as_str())) => {
-                // This key would be taken as a sign of a recent Kafka release. The unknown voters stand in for it.
+                // Even with an unknown value, `controller.quorum.bootstrap.servers` would imply a recent Kafka release, so it is dropped.
                 if key != "controller.quorum.bootstrap.servers" {
                     lines.push(setting_line(line.trim().range(0..key.len()), &Text::hole(line.span())));
                 }

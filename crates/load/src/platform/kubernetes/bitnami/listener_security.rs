@@ -25,6 +25,7 @@ pub(super) fn add_tls_settings(
         ("ssl.client.auth", "tls.sslClientAuth"),
         ("ssl.endpoint.identification.algorithm", "tls.endpointIdentificationAlgorithm"),
     ] {
+        // Chart versions 22 and 23 do not have these keys, so the values stay unknown there.
         let value = if values.has_roles() { values.text(path) } else { Text::hole(span) };
         properties.set(setting, &value);
     }
@@ -124,7 +125,7 @@ fn jaas_config(values: &BitnamiValues<'_>, listener: &ChartListener, mechanism: 
     parts.join(" ") + ";"
 }
 
-/// Appends the JAAS option `user_NAME="PASSWORD"` for each of `sasl.client.users`.
+/// Appends the JAAS option `user_NAME="PASSWORD"` for each of `sasl.client.users`, or for the chart's default user `user1`.
 fn add_client_users(values: &BitnamiValues<'_>, options: &mut Vec<String>) {
     let users = values.written("sasl.client.users");
     let default_user = users.place().is_none().then_some("user1");

@@ -31,7 +31,7 @@ use kraftlint_model::BitnamiRelease;
 use kraftlint_model::kubernetes::applied::ReleaseName;
 use kraftlint_reading::budget::Budget;
 
-/// Finds the releases of the chart, adds their objects to `objects`, and returns the releases.
+/// Returns the releases of the chart, adds their objects to `objects`, and logs their files as used.
 ///
 /// `rendered_charts` has each `Chart.yaml` that Helm itself has rendered. The objects of those charts exist already.
 pub(super) fn read_releases(
@@ -45,11 +45,12 @@ pub(super) fn read_releases(
 ) -> Vec<BitnamiRelease> {
     let installs = find::find_installs(reader, candidates, overlays, objects);
     let earlier_inputs: HashSet<FileId> =
-        objects.generated.iter().flat_map(|made| made.inputs.clone()).collect();
+        objects.generated.iter().flat_map(|set| set.inputs.clone()).collect();
     let mut logged_files = HashSet::default();
     let mut releases = Vec::new();
     for mut install in installs {
         let Some(ReleaseName { name, namespace }) = resolve_name(reader, &install, names) else {
+            // The change uninstalls the release, so the values that it leaves behind are not applied.
             objects.exclude_files(&install.files.iter().copied().collect());
             continue;
         };
@@ -60,17 +61,16 @@ pub(super) fn read_releases(
 
         let mut release = release::describe(&install);
         if install.is_rendered {
+            // Helm has already produced the objects, so none are missing.
             release.missing_input = None;
         } else if release.has_all_values() {
             generate::add_objects(reader, &install, &mut release, objects, budget);
         }
 
         for &file in install.files.iter().filter(|file| logged_files.insert(**file)) {
-            let name = reader.sources.name(file).to_owned();
-            reader.log.note(&name, true, "a release of Bitnami's chart, or its values");
-
             // The comments of manifests and of the inputs of earlier generated objects are collected elsewhere.
             let has_only_values = objects.written_in(file).is_empty() && install.value_files.contains(&file);
+            reader.log.note(reader.sources.name(file), true, "a release of Bitnami's chart, or its values");
             if has_only_values && !earlier_inputs.contains(&file) {
                 reader.log.comments.extend(reader.yaml(file).comments().to_vec());
             }

@@ -16,7 +16,7 @@ pub(super) fn describe(install: &ChartInstall) -> BitnamiRelease {
     let mut values = Vec::new();
     flatten(&install.values, "", MAX_DEPTH, &mut values);
     let versions = possible_versions(install, &values);
-    let lack = missing_input(install, &versions);
+    let missing_input = find_missing_input(install, &versions);
     BitnamiRelease {
         folder: None,
         files: install.files.clone(),
@@ -26,7 +26,7 @@ pub(super) fn describe(install: &ChartInstall) -> BitnamiRelease {
         versions,
         parent_key: install.parent_key.clone(),
         values,
-        missing_input: lack,
+        missing_input,
     }
 }
 
@@ -61,6 +61,7 @@ fn possible_versions(install: &ChartInstall, values: &[ChartValue]) -> Vec<Chart
     let mut versions = ChartVersion::allowed_by(install.version.as_ref().map_or("", Text::as_str));
 
     // Without a pinned version, Helm takes the newest, which is no older than the version that the values were written for.
+    // If even the newest allowed version lacks one of the keys, all allowed versions are kept.
     let oldest_with_all_keys =
         values.iter().map(|value| bitnami_chart::first_version_with(&value.path)).max();
     if versions.last().copied() >= oldest_with_all_keys {
@@ -74,7 +75,7 @@ fn possible_versions(install: &ChartInstall, values: &[ChartValue]) -> Vec<Chart
 }
 
 /// Returns the reason why the nodes of the release are not fully known, if there is one.
-fn missing_input(install: &ChartInstall, versions: &[ChartVersion]) -> Option<MissingReleaseInput> {
+fn find_missing_input(install: &ChartInstall, versions: &[ChartVersion]) -> Option<MissingReleaseInput> {
     if versions.is_empty() {
         return Some(MissingReleaseInput::UnsupportedVersion);
     }

@@ -109,6 +109,8 @@ fn process_roles(values: &BitnamiValues<'_>, role: ChartRole) -> Text {
 }
 
 /// Adds the voters of a static quorum, or the bootstrap servers of a dynamic one.
+///
+/// The quorum is dynamic from chart version 32 on, unless `kraftVersion` is 0.
 fn add_quorum(values: &BitnamiValues<'_>, properties: &mut LayeredProperties) {
     let is_static = !values.has_kafka_4() || values.text("kraftVersion").as_str() == "0";
     let (role, port_path) = if values.has_roles() {

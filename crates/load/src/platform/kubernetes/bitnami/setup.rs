@@ -18,6 +18,7 @@ pub(super) fn export_variables(ordinal: Option<usize>, process: &mut Process) {
     }
     // `KAFKA_LOG_DIR` is the directory of the image's log files, and must not be reported as a misspelt setting.
     process.environment.retain(|variable| variable.name.as_str() != "KAFKA_LOG_DIR");
+    // The script ends by running the image's entrypoint, so the container now behaves as if it had no command.
     (process.entrypoint, process.parsed_commands) = Default::default();
 }
 

@@ -155,7 +155,7 @@ impl<'v> BitnamiValues<'v> {
         text
     }
 
-    /// Returns `true` if the switch at `path` is on.
+    /// Returns `true` if the switch at `path` is on. An unknown switch is treated as on, and recorded in `unknown_deciding_value`.
     pub(super) fn is_enabled(&self, path: &str) -> bool {
         let switch = self.deciding_text(path).as_str().to_ascii_lowercase();
         !matches!(switch.as_str(), "" | "false" | "no" | "off" | "0")
@@ -175,6 +175,7 @@ impl<'v> BitnamiValues<'v> {
         self.version >= ChartVersion::WITH_ROLES
     }
 
+    /// Returns `true` from chart version 32 on, which ships Kafka 4 and has reworked templates.
     pub(super) fn has_kafka_4(&self) -> bool {
         self.version >= ChartVersion::WITH_KAFKA_4
     }
@@ -216,7 +217,7 @@ impl<'v> BitnamiValues<'v> {
         self.non_empty("nameOverride").map_or_else(|| default.to_owned(), |name| name.to_string())
     }
 
-    /// Returns the prefix of every object's name.
+    /// Returns the prefix of every object's name. If the release name is unknown, the host of an explicit voter may reveal the prefix.
     pub(super) fn full_name(&self) -> String {
         if let Some(name_override) = self.non_empty("fullnameOverride")
             && let Some(name) = name_override.known_str()

@@ -76,6 +76,7 @@ pub(super) fn read_release<'o>(
 ) -> Option<ChartInstall> {
     let spec = release.root.lookup("spec");
     let target_namespace = spec.str("targetNamespace");
+    // Without `releaseName`, Flux calls the release `[TARGET_NAMESPACE-]NAME`.
     let name = match (spec.str("releaseName"), target_namespace) {
         ("", "") => release.name().to_owned(),
         ("", namespace) => format!("{namespace}-{}", release.name()),
@@ -92,17 +93,18 @@ pub(super) fn read_release<'o>(
         }
     }
 
-    let mut target_paths = Vec::new();
+    let mut single_values = Vec::new();
     for reference in spec.items("valuesFrom") {
         let Some(name) = reference.text("name") else { continue };
         match reference.text("targetPath") {
             // A single value is most likely a password, so it is left unknown.
-            Some(path) => target_paths.push((path, Text::hole(name.span()))),
+            Some(path) => single_values.push((path, Text::hole(name.span()))),
             None => add_referenced_values(reader, references, folder, &mut install, reference, &name),
         }
     }
     install.add_values(spec.lookup("values"));
-    for (path, value) in &target_paths {
+    // A value with a `targetPath` overrides even the inline `values`.
+    for (path, value) in &single_values {
         install.set(path.slice(), value.slice());
     }
 

@@ -18,6 +18,7 @@ pub(super) fn find(reader: &mut Reader<'_>, file: FileId) -> Vec<ChartInstall> {
     releases.filter_map(|release| read_release(reader, &folder, &documents, release)).collect()
 }
 
+/// Reads an entry of `releases`. Returns `None` if it has `installed: false`, or names a remote chart other than Bitnami's for Kafka.
 fn read_release(
     reader: &mut Reader<'_>,
     folder: &str,

@@ -197,7 +197,7 @@ impl ChartInstall {
         }
     }
 
-    /// Sets one value, as `--set` does.
+    /// Sets the value at a dotted `path`, as `--set` does.
     pub(crate) fn set(&mut self, path: Slice<'_>, value: Slice<'_>) {
         self.set_value(path, &parse_set_value(value));
     }
@@ -227,6 +227,7 @@ impl ChartInstall {
         }
     }
 
+    /// Sets the value at a dotted `path`. A path with a variable in it may be any path, so it makes the values unreadable.
     fn set_value(&mut self, path: Slice<'_>, value: &YamlValue) {
         if path.has_hole() {
             self.unreadable_values = Some(path.span());
@@ -238,12 +239,15 @@ impl ChartInstall {
     }
 
     /// Sets a value for each mapping with `name` and `value`, as Argo CD, Helmfile and Terraform list them.
+    ///
+    /// An entry without `value` sets an unknown value, and one without `name` makes the values unreadable.
     pub(crate) fn set_entries(&mut self, entries: &[YamlValue]) {
         for entry in entries {
             let Some(name) = entry.text("name") else {
                 self.unreadable_values = entry.place();
                 continue;
             };
+            // Argo CD has `forceString: true`, and Terraform has `type = "string"`.
             let is_string = entry.is_true("forceString") || entry.str("type") == "string";
             match entry.lookup("value") {
                 YamlValue::Scalar(text, _) if is_string => self.set_string(name.slice(), text.slice()),
@@ -274,6 +278,8 @@ fn parse_set_value(value: Slice<'_>) -> YamlValue {
 }
 
 /// Removes a leading variable from a path such as `$DIR/values.yaml`, or Argo CD's `$values/kafka.yaml`.
+///
+/// The path stays as it is if the rest is not ASCII, for example because it has a [`HOLE`] for a second variable.
 fn strip_leading_variable(name: &str) -> &str {
     match name.split_once('/') {
         Some((first, rest)) if first.starts_with(['$', '{', HOLE]) && rest.is_ascii() => rest,

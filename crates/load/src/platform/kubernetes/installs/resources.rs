@@ -76,6 +76,7 @@ fn add_installer_details(
     install.deployer = object.deployer();
     install.inherits_namespace =
         is_kustomization || (object.is_kind("HelmRelease") && !object.root.has("spec.targetNamespace"));
+    // For a kustomization, `read_kustomize_chart` has already looked for patches.
     if is_kustomization || install.unreadable_values.is_some() {
         return;
     }
@@ -124,6 +125,7 @@ fn read_argo_source(
     let values_key = if helm.has("valuesObject") { "valuesObject" } else { "values" };
     install.add_values(helm.lookup(values_key));
     install.set_entries(helm.items("parameters"));
+    // These entries have a `path` instead of a `value`, so their values become unknown.
     install.set_entries(helm.items("fileParameters"));
     install.anchor = key_span(helm, values_key).unwrap_or(install.anchor);
     Some(install)
@@ -178,6 +180,7 @@ fn read_kustomize_chart(
     for file in entry.texts("additionalValuesFiles") {
         install.add_file_by_path(reader, folder, &file);
     }
+    // The patches of the kustomization may change any object that the chart renders.
     install.unreadable_values = install.unreadable_values.or_else(|| key_span(kustomization, "patches"));
     Some(install)
 }

@@ -43,6 +43,9 @@ struct HelmCall<'s> {
 /// The address of each repository, by the alias that `helm repo add` gives it.
 type Repositories<'s> = HashMap<&'s str, &'s str>;
 
+/// A method that sets the value at a path, such as [`ChartInstall::set`].
+type ValueSetter = fn(&mut ChartInstall, Slice<'_>, Slice<'_>);
+
 /// Returns the installations that the commands in `candidates` make.
 pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<ChartInstall> {
     let mut scripts = Vec::new();
@@ -135,18 +138,18 @@ fn add_values_files(reader: &mut Reader<'_>, install: &mut ChartInstall, call: &
 
 /// Applies `--set` and its variants. The values of `--set-file`, `--set-json` and `--set-literal` are left unknown.
 fn apply_set_options(install: &mut ChartInstall, call: &DeployToolCall<'_>) {
-    for pair in call.option_values(&["--set"]).flat_map(|pairs| tree::split(pairs, b',')) {
-        match pair.split_once(b'=') {
-            Some((key, value)) => install.set(key, value),
-            None => install.unreadable_values = Some(pair.span()),
+    let setters: [(&'static [&str], ValueSetter); 2] =
+        [(&["--set"], ChartInstall::set), (&["--set-string"], ChartInstall::set_string)];
+    for (option, set) in setters {
+        for pair in call.option_values(option).flat_map(|pairs| tree::split(pairs, b',')) {
+            match pair.split_once(b'=') {
+                Some((key, value)) => set(install, key, value),
+                // In `--set $OVERRIDES`, the key is unknown.
+                None => install.unreadable_values = Some(pair.span()),
+            }
         }
     }
-    for pair in call.option_values(&["--set-string"]).flat_map(|pairs| tree::split(pairs, b',')) {
-        match pair.split_once(b'=') {
-            Some((key, value)) => install.set_string(key, value),
-            None => install.unreadable_values = Some(pair.span()),
-        }
-    }
+
     for pair in call.option_values(&["--set-file", "--set-json", "--set-literal"]) {
         if let Some((key, value)) = pair.split_once(b'=') {
             install.set(key, Text::hole(value.span()).slice());

@@ -1,4 +1,4 @@
-//! Finds mistakes in Helm values: YAML that does not parse, and duplicate keys.
+//! Finds mistakes in Helm values: text that is not UTF-8, YAML that does not parse, and duplicate keys.
 
 use super::install::ChartInstall;
 use super::tree;
@@ -16,41 +16,38 @@ const TEMPLATE_TAGS: [&str; 5] = ["{{", "{%", "${", "%{", "<%"];
 /// Records the mistakes in the values files and the inline values of `install`.
 pub(crate) fn record_for_install(reader: &mut Reader<'_>, install: &ChartInstall) {
     record_for_files(reader, &install.value_files);
-    let mistakes = install.inline_parts.iter().flat_map(|values| in_inline_values(reader, values)).collect();
+    let mistakes =
+        install.inline_parts.iter().flat_map(|values| mistakes_in_inline_values(reader, values)).collect();
     record(reader, mistakes);
 }
 
 /// Records the mistakes in the values `files`.
 pub(crate) fn record_for_files(reader: &mut Reader<'_>, files: &[FileId]) {
-    let mistakes = files.iter().flat_map(|file| in_file(reader, *file)).collect();
+    let mistakes = files.iter().flat_map(|file| mistakes_in_file(reader, *file)).collect();
     record(reader, mistakes);
 }
 
-fn record(reader: &mut Reader<'_>, all: Vec<TemplateMistake>) {
-    if !all.is_empty() {
-        reader.log.template_mistakes.push(TemplateMistakes {
-            program: "Helm",
-            inventory: None,
-            mistakes: all,
-        });
+fn record(reader: &mut Reader<'_>, mistakes: Vec<TemplateMistake>) {
+    if !mistakes.is_empty() {
+        reader.log.template_mistakes.push(TemplateMistakes { program: "Helm", inventory: None, mistakes });
     }
 }
 
-fn in_file(reader: &Reader<'_>, file: FileId) -> Vec<TemplateMistake> {
+fn mistakes_in_file(reader: &Reader<'_>, file: FileId) -> Vec<TemplateMistake> {
     let content = reader.sources.file(file).content();
     match content.first_invalid_byte() {
         // A binary file is probably encrypted, for example by git-crypt.
         Some(_) if content.is_binary() => Vec::new(),
         Some(invalid) => {
-            let mistake = TemplateMistakeKind::Yaml("this is not UTF-8 text; save it as UTF-8".to_owned());
-            vec![TemplateMistake { span: Span::new(file, invalid), kind: mistake }]
+            let kind = TemplateMistakeKind::Yaml("this is not UTF-8 text; save it as UTF-8".to_owned());
+            vec![TemplateMistake { span: Span::new(file, invalid), kind }]
         }
-        None => in_tree(&reader.yaml(file)),
+        None => mistakes_in_tree(&reader.yaml(file)),
     }
 }
 
 /// Returns the syntax error of `tree` or, if it has none, its duplicate keys. Mistakes that a template may explain are left out.
-fn in_tree(tree: &YamlTree) -> Vec<TemplateMistake> {
+fn mistakes_in_tree(tree: &YamlTree) -> Vec<TemplateMistake> {
     match yaml_mistakes::syntax_error(tree) {
         Some(error) if may_be_caused_by_template(tree.source(), error.span.range().start) => Vec::new(),
         Some(error) => vec![error],
@@ -71,20 +68,20 @@ fn may_be_caused_by_template(source: &str, error_offset: usize) -> bool {
 }
 
 /// Returns the mistakes in `values`, which is a mapping in a resource, or a string that contains YAML.
-fn in_inline_values(reader: &Reader<'_>, values: &YamlValue) -> Vec<TemplateMistake> {
+fn mistakes_in_inline_values(reader: &Reader<'_>, values: &YamlValue) -> Vec<TemplateMistake> {
     match values {
         YamlValue::Map(_, place) if role_of(reader.sources.name(place.file)) == Some(Role::Yaml) => {
             let in_whole_file = yaml_mistakes::repeated_keys(&reader.yaml(place.file));
             in_whole_file.into_iter().filter(|mistake| place.contains(mistake.span)).collect()
         }
-        YamlValue::Scalar(text, _) if text.known_str().is_some() => in_text(text),
+        YamlValue::Scalar(text, _) if text.known_str().is_some() => mistakes_in_text(text),
         _ => Vec::new(),
     }
 }
 
 /// Returns the mistakes in a string that contains YAML, with spans that point into the file around it.
-fn in_text(text: &Text) -> Vec<TemplateMistake> {
-    let mut mistakes = in_tree(&tree::parse_string(text));
+fn mistakes_in_text(text: &Text) -> Vec<TemplateMistake> {
+    let mut mistakes = mistakes_in_tree(&tree::parse_string(text));
     let span_in_file = |span: Span| text.slice().range(span.range()).span();
     for mistake in &mut mistakes {
         mistake.span = span_in_file(mistake.span);

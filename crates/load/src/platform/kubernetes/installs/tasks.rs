@@ -36,7 +36,9 @@ fn read_ansible_task(reader: &mut Reader<'_>, folder: &str, task: &YamlValue) ->
     let mut install = ChartInstall::new(chart, name.span(), folder)
         .with_release_name(option("name").as_str(), option("namespace").as_str());
     install.version = task.text("chart_version");
+    // The entries of `set_values` are not parsed, so they may set any value.
     install.unreadable_values = task.span("set_values");
+    // `values_files` may be a list or a single path.
     for file in task.texts("values_files").into_iter().chain(task.text("values_files")) {
         install.add_file_by_path(reader, folder, &file);
     }

@@ -67,6 +67,7 @@ fn read_release(reader: &mut Reader<'_>, folder: &str, release: &YamlValue) -> O
 
 /// Adds one entry of `values`: a string with YAML, or a call such as `file("values.yaml")` or `yamlencode({ … })`.
 fn add_values_entry(reader: &mut Reader<'_>, install: &mut ChartInstall, values: &YamlValue) {
+    // `hcl::parse` represents a call as a mapping with one entry, such as `file()`, whose value is the first argument.
     let [(function, argument)] = values.entries() else { return install.add_values(values) };
     let Some(name) = argument.scalar() else { return install.add_values(&with_calls_unknown(argument)) };
 
@@ -82,7 +83,7 @@ fn add_values_entry(reader: &mut Reader<'_>, install: &mut ChartInstall, values:
     }
 }
 
-/// Returns a copy of `value` in which each function call is unknown.
+/// Returns a copy of `value` in which each function call, which is a mapping with a key such as `file()`, is unknown.
 fn with_calls_unknown(value: &YamlValue) -> YamlValue {
     match value {
         YamlValue::Map(entries, place) if entries.iter().any(|(key, _)| key.as_str().ends_with("()")) => {

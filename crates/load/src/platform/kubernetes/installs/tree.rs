@@ -1,4 +1,4 @@
-//! Builds, parses and merges trees of Helm values.
+//! Builds, parses and merges trees of Helm values, from values files, from YAML in strings and from `--set` arguments.
 
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::replace_references_with_holes;
@@ -81,9 +81,9 @@ pub(crate) fn split(text: Slice<'_>, separator: u8) -> Vec<Slice<'_>> {
 
 /// Returns a part of a `--set` argument without its backslashes.
 pub(crate) fn unescaped(text: Slice<'_>) -> Text {
-    let mut out = Text::empty_at(text.span());
-    text.split(b'\\').for_each(|part| out.push(part));
-    out
+    let mut without_backslashes = Text::empty_at(text.span());
+    text.split(b'\\').for_each(|part| without_backslashes.push(part));
+    without_backslashes
 }
 
 /// Sets the value at a path such as `sasl.client.users[0]` or `data.server\.properties`.
@@ -207,7 +207,7 @@ fn locate_in_string(text: &Text, string: &Text) -> Text {
     located
 }
 
-/// Returns the first mapping among the documents of a values file, or `None` if the file is not valid YAML.
+/// Returns the first mapping in a values file, or [`YamlValue::Missing`] if it has none. Returns `None` after a syntax error.
 pub(crate) fn read_values(tree: &YamlTree) -> Option<YamlValue> {
     if tree.problems().iter().any(|problem| matches!(problem, yaml::YamlProblem::Syntax { .. })) {
         return None;

@@ -122,8 +122,9 @@ impl KustomizeOverlays {
         places
     }
 
-    /// Returns `true` if an overlay replaces `setting` in `object`, and each overlay that does not is a base of one that does, or
-    /// builds on one.
+    /// Returns `true` if `setting` in `object` is replaced whichever overlay is applied.
+    ///
+    /// For example, `prod` and `dev` both replace it. Their common `base` need not, and nor does an overlay that builds on `prod`.
     fn is_always_replaced(&self, object: &KubernetesObject, setting: &str) -> bool {
         let (replacing, others): (Vec<&KustomizeOverlay>, Vec<&KustomizeOverlay>) = self
             .including_object(object)

@@ -85,7 +85,7 @@ impl KustomizeOverlay {
         let mut overlay = KustomizeOverlay::read_without_components(reader, objects, kustomization, folder);
         let components = resolve_components(reader, objects, kustomization, folder);
         if components.has_unresolved {
-            overlay.targets.push(PatchTarget::default());
+            overlay.targets.push(PatchTarget::unknown());
             overlay.may_change_any_container = true;
         }
 
@@ -106,6 +106,7 @@ impl KustomizeOverlay {
         kustomization: &YamlValue,
         folder: Option<&str>,
     ) -> KustomizeOverlay {
+        // In a `kustomization.yaml`, any unknown key may be a change. A Flux resource also has unrelated keys, such as `interval`.
         let is_change = |key: &str| {
             if folder.is_some() { !HARMLESS_KEYS.contains(&key) } else { FLUX_CHANGE_KEYS.contains(&key) }
         };
@@ -160,9 +161,11 @@ impl KustomizeOverlay {
         // These are not interpreted, so they may change anything.
         for key in ["replacements", "transformers"] {
             if kustomization.has(key) {
-                self.targets.push(PatchTarget::default());
+                self.targets.push(PatchTarget::unknown());
             }
         }
+
+        // A target without a name may match any workload.
         self.may_change_any_container |=
             self.targets.iter().any(|target| target.name.is_empty() && !target.leaves_nodes_unchanged);
     }

@@ -65,6 +65,11 @@ impl PatchTarget {
         PatchTarget { sets_replicas: entry.has("count"), ..PatchTarget::new(kind, entry.str("name"), entry) }
     }
 
+    /// Returns a target that may set any key of any object, for a change that is not interpreted.
+    pub(super) fn unknown() -> PatchTarget {
+        PatchTarget::default()
+    }
+
     fn new(kind: &str, name: &str, body: &YamlValue) -> PatchTarget {
         PatchTarget {
             kind: literal_or_empty(kind),

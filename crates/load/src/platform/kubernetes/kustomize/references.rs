@@ -76,11 +76,10 @@ pub(crate) fn patch_bodies(
 
     let documents = match reader.sources.find(&path::join(folder, path_or_yaml.as_str())) {
         Some(file) => objects.documents_in(reader, file).into_iter().map(Cow::into_owned).collect(),
-        None => YamlValue::documents(&yaml::parse(
-            path_or_yaml.file(),
-            &FileContent::utf8(path_or_yaml.as_str()),
-            false,
-        )),
+        None => {
+            let (content, may_have_directive) = (FileContent::utf8(path_or_yaml.as_str()), false);
+            YamlValue::documents(&yaml::parse(path_or_yaml.file(), &content, may_have_directive))
+        }
     };
     if documents.is_empty() { vec![YamlValue::Missing] } else { documents }
 }

@@ -46,6 +46,7 @@ pub(super) fn read_objects(tree: &YamlTree, file_path: &str) -> Vec<KubernetesOb
             object.is_template = true;
         }
     }
+    // A document that did not parse still becomes an object, with nothing but its kind.
     if !broken_documents.is_empty() {
         for kind in unparsed_kinds(tree, &objects) {
             objects.push(KubernetesObject {
@@ -114,8 +115,8 @@ fn record_repeated_keys(tree: &YamlTree, objects: &mut [KubernetesObject]) {
         let key_start = tree.span(*second).start;
         let index =
             objects.partition_point(|object| object.root.place().is_some_and(|span| span.end <= key_start));
-        if let Some((object, key)) = objects.get_mut(index).zip(tree.text(*second)) {
-            object.repeated_keys.push(RepeatedObjectKey { first: tree.span(*first), second: key });
+        if let Some((object, second)) = objects.get_mut(index).zip(tree.text(*second)) {
+            object.repeated_keys.push(RepeatedObjectKey { first: tree.span(*first), second });
         }
     }
 }
@@ -140,7 +141,7 @@ pub(super) fn syntax_errors(tree: &YamlTree) -> impl Iterator<Item = ManifestSyn
             YamlProblem::UnknownAlias { .. } => {
                 ("there is no anchor for this alias; text that starts with `*` needs quotes", None)
             }
-            // Apart from tabs, only Compose rejects these, for example an empty document.
+            // kubectl rejects tabs. Other `Refused` problems, such as an empty document, only matter to Compose.
             YamlProblem::Refused { message, is_tab: true, .. } => (message.as_str(), None),
             _ => return None,
         };

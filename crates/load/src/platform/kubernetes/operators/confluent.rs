@@ -54,6 +54,7 @@ fn add_cluster(
 
     let has_all_controllers = match controllers {
         Some(controllers) => !controllers.spans_regions(),
+        // A cluster with ZooKeeper needs no controllers. Any other has them outside the files.
         None => kafka.spec.has("dependencies.zookeeper"),
     };
     let has_all_pools = has_all_controllers && !brokers.spans_regions();

@@ -51,7 +51,7 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
         builder.report_oversized_pool(spec.text("replicas").as_ref());
 
         let set = ConfluentPodSet { resource, size };
-        let controllers = if set.is_controllers() { Some(&set) } else { controllers };
+        let controllers = if set.has_controller_role() { Some(&set) } else { controllers };
         let sample = || set.pod(0, controllers.map(ConfluentPodSet::quorum_setting).as_ref());
         if builder.try_charge_budget(resource, set.node_count() as usize, sample) {
             set
@@ -69,10 +69,10 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
     /// Returns `true` if the cluster appears to have more nodes in another region: the brokers have an id offset, or voters are listed.
     pub(super) fn spans_regions(&self) -> bool {
         let has_id_offset = self.resource.annotation(ID_OFFSET_ANNOTATION).place().is_some();
-        (has_id_offset && !self.is_controllers()) || self.resource.spec.has("controllerQuorumVoters")
+        (has_id_offset && !self.has_controller_role()) || self.resource.spec.has("controllerQuorumVoters")
     }
 
-    fn is_controllers(&self) -> bool {
+    fn has_controller_role(&self) -> bool {
         self.resource.object.is_kind("KRaftController")
     }
 
@@ -88,7 +88,7 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
             return None;
         }
         match self.resource.annotation(ID_OFFSET_ANNOTATION) {
-            YamlValue::Missing if self.is_controllers() => Some(FIRST_CONTROLLER_ID),
+            YamlValue::Missing if self.has_controller_role() => Some(FIRST_CONTROLLER_ID),
             YamlValue::Missing => Some(0),
             offset => offset.as_str().parse().ok(),
         }
@@ -139,7 +139,7 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
             InputGap::new(name.span(), GapCause::Elsewhere, "Confluent's operator adds its own defaults");
         OperatorPod {
             anchor: name.clone(),
-            pool: if self.is_controllers() { "controllers" } else { "brokers" }.to_owned(),
+            pool: if self.has_controller_role() { "controllers" } else { "brokers" }.to_owned(),
             ordinal,
             name: self.pod_name(ordinal),
             has_unknown_count: self.size.is_none(),
@@ -155,7 +155,7 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
             cluster_id: spec.text("clusterID"),
             is_paused: self.resource.annotation("platform.confluent.io/block-reconcile").as_str() == "true",
             settings: self.settings(ordinal, quorum),
-            incomplete: Some(gap),
+            settings_gap: Some(gap),
             release: self.release(),
         }
     }
@@ -181,12 +181,13 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
         Some(option.slice().range(PREFIX.len()..option.as_str().len()).to_text())
     }
 
+    /// Returns the settings of the pod with this `ordinal`. Brokers without `dependencies.kRaftController` use ZooKeeper.
     fn settings(&self, ordinal: u32, quorum: Option<&QuorumSetting>) -> PodSettings {
         let spec = self.resource.spec;
         let mut settings = PodSettings::new(self.resource.name.span());
-        if self.is_controllers() || spec.has("dependencies.kRaftController") {
+        if self.has_controller_role() || spec.has("dependencies.kRaftController") {
             settings.set("node.id", self.node_id(ordinal));
-            settings.set("process.roles", if self.is_controllers() { "controller" } else { "broker" });
+            settings.set("process.roles", if self.has_controller_role() { "controller" } else { "broker" });
             settings.set("controller.listener.names", "CONTROLLER");
             if let Some(quorum) = quorum {
                 settings.set(quorum.key, &quorum.value);
@@ -210,7 +211,8 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
         let unknown_rest = if may_have_more { format!(",{HOLE}") } else { String::new() };
 
         settings.set("listeners", lists.opened.join(",") + &unknown_rest);
-        if !self.is_controllers() {
+        if !self.has_controller_role() {
+            // Brokers do not open the controller listener, but need its protocol to connect to it.
             lists.protocols.push(format!("CONTROLLER:{HOLE}"));
             settings.set("advertised.listeners", lists.advertised.join(",") + &unknown_rest);
             settings.set("inter.broker.listener.name", "REPLICATION");
@@ -221,7 +223,7 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
     /// Returns the entries for the built-in listeners and for those in `listeners.custom`.
     fn listener_lists(&self, ordinal: u32) -> PodListenerLists {
         let listeners = self.resource.spec.lookup("listeners");
-        let built_in = if self.is_controllers() { CONTROLLER_LISTENERS } else { BROKER_LISTENERS };
+        let built_in = if self.has_controller_role() { CONTROLLER_LISTENERS } else { BROKER_LISTENERS };
         let built_in = built_in.iter().map(|(name, port)| (*name, *port, listeners.get(name)));
         let custom = listeners.items("custom").iter().map(|spec| (spec.str("name"), spec.str("port"), spec));
 
@@ -235,6 +237,7 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
             };
             let name = name.to_uppercase();
             lists.opened.push(format!("{name}://:{port}"));
+            // With `externalAccess`, the listener advertises an address outside Kubernetes, which is left unknown.
             lists.advertised.push(if spec.has("externalAccess") {
                 format!("{name}://{HOLE}:{HOLE}")
             } else {

@@ -9,7 +9,8 @@ use kraftlint_model::kubernetes::strimzi_details::{OmittedPool, OmittedPoolReaso
 
 /// Returns the lost pools of `cluster` that have a role which none of its other pools has. Any other lost pool may be a spare.
 ///
-/// `unlabelled` is the cluster's entry in the result of [`unlabelled_pools_by_cluster`].
+/// `unlabelled` are the pools without a cluster label that were probably meant for `cluster`. Nothing is returned if its pools are
+/// ambiguous, if it has `spec.zookeeper` and so needs no pools, or if it is only a patch.
 pub(super) fn find_lost_pools(
     cluster: &OperatorResource<'_>,
     pools: &ClusterPools<'_, '_>,
@@ -39,9 +40,7 @@ pub(super) fn find_lost_pools(
     }
 
     lost.retain(|(pool, _)| missing_roles.iter().any(|role| has_role(pool, role)));
-    lost.into_iter()
-        .map(|(pool, omission)| OmittedPool { name: pool.name.clone(), reason: omission })
-        .collect()
+    lost.into_iter().map(|(pool, reason)| OmittedPool { name: pool.name.clone(), reason }).collect()
 }
 
 /// Returns, for each of the `clusters`, the pools without a cluster label that were probably meant for it.
@@ -117,6 +116,7 @@ fn may_have_role(pool: &OperatorResource<'_>, role: &str) -> bool {
 /// Returns the entry for `pool` that is missing from the `resources` of the cluster's kustomization.
 ///
 /// An entry is only missing if the pool's file is below the folder of that kustomization, and nothing else applies the file.
+/// Generated pools, and files that are named like a sample or a backup, are not expected to be listed.
 fn missing_kustomization_entry(
     cluster: &OperatorResource<'_>,
     pool: &OperatorResource<'_>,

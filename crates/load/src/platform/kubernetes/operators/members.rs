@@ -54,7 +54,7 @@ pub(super) struct OperatorPod {
     pub(super) is_paused: bool,
     pub(super) settings: PodSettings,
     /// The reason why the pod may have further settings.
-    pub(super) incomplete: Option<InputGap>,
+    pub(super) settings_gap: Option<InputGap>,
     pub(super) release: OperatorPodRelease,
 }
 
@@ -113,7 +113,7 @@ impl<'m> OperatorNodeBuilder<'m> {
         let first_node = self.model.nodes.next();
         let cluster_name = cluster.qualified_name();
         let object = ObjectName { name: cluster.name.clone(), namespace: cluster.namespace.clone() };
-        let is_whole = has_all_pools && pods.iter().all(|pod| !pod.has_unknown_count);
+        let has_all_nodes = has_all_pools && pods.iter().all(|pod| !pod.has_unknown_count);
 
         for mut pod in pods {
             let Some(process) = self.add_process(cluster, &pod) else { continue };
@@ -127,7 +127,7 @@ impl<'m> OperatorNodeBuilder<'m> {
                 object: object.clone(),
                 pool: std::mem::take(&mut pod.pool),
                 ordinal: pod.ordinal,
-                has_all_nodes: is_whole,
+                has_all_nodes,
                 keeps_data: pod.keeps_data,
             };
             self.model.add_node(build_node(cluster, pod, &name, process, member));
@@ -162,6 +162,7 @@ impl<'m> OperatorNodeBuilder<'m> {
     }
 }
 
+/// Returns the node that `pod` runs. A Kafka version in the user's options takes precedence over the release in the resource.
 fn build_node(
     cluster: &OperatorResource<'_>,
     pod: OperatorPod,
@@ -176,7 +177,7 @@ fn build_node(
         process: Some(process),
         operator_member: Some(Box::new(member)),
         settings: pod.settings.kafka,
-        settings_gap: pod.incomplete,
+        settings_gap: pod.settings_gap,
         script_variables: pod.max_heap.iter().map(heap_options).collect(),
         stack: NetworkStack::Container,
         ..Node::new(name, pod.anchor.span(), cluster.group.folder, versions)
@@ -212,16 +213,10 @@ fn explicit_cluster_id(id: Text) -> NodeClusterId {
 fn heap_options(size: &Text) -> Variable {
     let mut value = Text::decoded("-Xmx", size.span());
     value.push(substitution::with_holes(size).slice());
-    let name = Text::decoded("KAFKA_HEAP_OPTS", size.span());
-    Variable {
-        name,
-        value: Some(value),
-        is_from_env_file: false,
-        is_list_entry: false,
-        overrides: Vec::new(),
-    }
+    Variable::new(Text::decoded("KAFKA_HEAP_OPTS", size.span()), Some(value))
 }
 
+/// Returns the process of `pod`, which is reachable under each of its known hosts, with and without the namespace.
 fn build_process(cluster: &OperatorResource<'_>, pod: &OperatorPod) -> Process {
     let span = pod.anchor.span();
     let replicas = pod.zero_replicas.clone().or_else(|| pod.has_unknown_count.then(|| Text::hole(span)));
@@ -245,7 +240,7 @@ fn build_process(cluster: &OperatorResource<'_>, pod: &OperatorPod) -> Process {
         }
     }
 
-    // Leave out the id, so that the name stays the same if the id becomes known.
+    // The process of `shop-brokers-0` is called `shop-brokers`, so that its name does not depend on whether the id is known.
     let name = match pod.name.rsplit_once('-') {
         Some((without_id, _)) if !pod.pool.is_empty() => without_id,
         _ => pod.name.as_str(),

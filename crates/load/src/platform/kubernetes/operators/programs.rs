@@ -27,11 +27,12 @@ pub(super) fn add_clients(resources: &[OperatorResource<'_>], model: &mut Model)
         for connection in connections(resource, &strimzi_workers, &confluent_workers) {
             let mut name =
                 resource.qualified_name() + if connection.is_mirror_source { "/source" } else { "" };
+            // One resource may make several connections, as a `KafkaMirrorMaker2` with two `mirrors` does.
             if used_names.contains(&name) {
                 name = format!("{name}#{}", used_names.len() + 1);
             }
             used_names.insert(name.clone());
-            add_client(resource, name, connection, model);
+            add_client_and_process(resource, name, connection, model);
         }
     }
 }
@@ -69,28 +70,30 @@ impl Connection {
     }
 
     /// Like [`Self::with_settings`], for the entries of the mapping `config`.
-    fn with_config(self, config: &YamlValue, prefix: &str, kinds: &'static [ConfigScope]) -> Connection {
-        self.with_settings(&settings_in(config), prefix, kinds)
+    fn with_config(self, config: &YamlValue, prefix: &str, scopes: &'static [ConfigScope]) -> Connection {
+        self.with_settings(&settings_in(config), prefix, scopes)
     }
 
-    /// Adds the `entries` whose keys start with `prefix`, such as `producer.`, as settings for these `kinds` of clients.
+    /// Adds the `entries` whose keys start with `prefix`, such as `producer.`, as settings for the clients in `scopes`.
+    ///
+    /// A producer's `bootstrap.servers` also replaces the address of the whole connection.
     fn with_settings(
         mut self,
         entries: &[(Text, Text)],
         prefix: &str,
-        kinds: &'static [ConfigScope],
+        scopes: &'static [ConfigScope],
     ) -> Connection {
         for (prefixed_key, value) in entries {
             let Some(key) = prefixed_key.as_str().strip_prefix(prefix) else { continue };
-            if key == "bootstrap.servers" && kinds == PRODUCER {
+            if key == "bootstrap.servers" && scopes == PRODUCER {
                 self.bootstrap_servers = Some((prefixed_key.clone(), value.clone()));
             }
 
             // Drop an overridden setting of the worker, so that the key does not appear to be set twice.
-            self.settings.retain(|(earlier, _)| earlier.key != key || earlier.kinds != kinds);
+            self.settings.retain(|(earlier, _)| earlier.key != key || earlier.kinds != scopes);
             let setting =
                 Setting::new(prefixed_key.clone(), placeholders_to_holes(value), SettingOrigin::File);
-            self.settings.push((ClientSetting { key: key.to_owned(), kinds, rank: 0 }, setting));
+            self.settings.push((ClientSetting { key: key.to_owned(), kinds: scopes, rank: 0 }, setting));
         }
         self
     }
@@ -149,6 +152,7 @@ fn connections<'r, 'm>(
 /// Returns the connection of a Connect worker of either operator.
 fn worker_connection(spec: &YamlValue) -> Connection {
     let entries = [settings_in(spec.get("config")), config_overrides(spec)].concat();
+    // Strimzi has `bootstrapServers`, whereas Confluent's operator has `dependencies.kafka`.
     let connection = if spec.has("bootstrapServers") {
         Connection::new(spec)
     } else {
@@ -185,7 +189,7 @@ fn connector_connection<'r, 'm>(
 
 /// Returns the connections to the target and to the source of an entry of `mirrors`.
 fn mirror_connections(spec: &YamlValue, mirror: &YamlValue) -> [Connection; 2] {
-    // Older resources list both in `clusters`, and refer to them by their aliases.
+    // Older resources list both clusters in `clusters`, and refer to them by their aliases.
     let cluster_named_by = |key: &str| {
         spec.items("clusters")
             .iter()
@@ -208,7 +212,12 @@ fn mirror_connections(spec: &YamlValue, mirror: &YamlValue) -> [Connection; 2] {
 }
 
 /// Adds the client for one connection of `resource` to the model, and its process to the resource's deployment.
-fn add_client(resource: &OperatorResource<'_>, name: String, connection: Connection, model: &mut Model) {
+fn add_client_and_process(
+    resource: &OperatorResource<'_>,
+    name: String,
+    connection: Connection,
+    model: &mut Model,
+) {
     let Some(deployment) = model.deployments.get_mut(resource.deployment) else { return };
     let process_ref = ProcessRef { deployment: resource.deployment, process: deployment.processes.len() };
     let process = build_process(resource);

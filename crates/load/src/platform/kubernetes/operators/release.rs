@@ -103,16 +103,18 @@ fn releases_in_file(
 
 /// Returns the operator release that a command installs from a chart or from a download URL.
 fn release_in_command(names: &OperatorNames, command: &Command) -> Option<Text> {
-    let mut words =
+    let mut operator_words =
         command.words.iter().map(|word| &word.text).filter(|word| word.as_str().contains(names.keyword));
-    if let Some(url) = words.clone().find(|word| word.as_str().contains("strimzi.io/install/latest")) {
+    // `kubectl create -f https://strimzi.io/install/latest` installs whichever release is the newest.
+    if let Some(url) = operator_words.clone().find(|word| word.as_str().contains("strimzi.io/install/latest"))
+    {
         return Some(Text::decoded("latest", url.span()));
     }
-    if !words.clone().any(|word| word.as_str().contains(names.chart)) {
+    if !operator_words.clone().any(|word| word.as_str().contains(names.chart)) {
         return None;
     }
 
-    words
+    operator_words
         .find_map(|word| release_after(word, "/download/"))
         .or_else(|| command.value("--version").map(|release| Text::decoded(release.as_str(), release.span())))
 }

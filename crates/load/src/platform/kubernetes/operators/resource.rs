@@ -47,7 +47,7 @@ impl<'m> OperatorResource<'m> {
         self.object.root.lookup("metadata.labels").get(CLUSTER_LABEL)
     }
 
-    /// Returns `true` if no template or patch changes the resource.
+    /// Returns `true` if the resource has no syntax error, and no template or patch changes it.
     pub(super) fn is_final(&self) -> bool {
         self.object.is_complete() && !self.group.context.may_be_patched(self.object)
     }

@@ -77,12 +77,12 @@ impl<'m> StrimziObject<'m> {
             || manifests.scripts.has_kubectl_call(&["annotate"], self.object)
     }
 
-    /// Reads a `Kafka` resource. Its node, pools, details and clients are filled in later.
+    /// Reads a `Kafka` resource. The caller fills in its `node`, `pools`, `owns_pools` and `details`; `clients` stays empty.
     pub(super) fn read_cluster(&self, name: Text) -> StrimziCluster {
         let kafka = self.root.lookup("spec.kafka");
         let rebalance_modes = self.root.items("spec.cruiseControl.autoRebalance");
-        let skip_check = self.annotation("strimzi.io/skip-broker-scaledown-check");
-        let mode = self.annotation("strimzi.io/kraft");
+        let skip_scale_down_check = self.annotation("strimzi.io/skip-broker-scaledown-check");
+        let kraft_annotation = self.annotation("strimzi.io/kraft");
         let authorization_type =
             || kafka.text("authorization.type").unwrap_or_else(|| Text::hole(name.span()));
         StrimziCluster {
@@ -97,13 +97,14 @@ impl<'m> StrimziObject<'m> {
             namespace: self.namespace(),
             object: fixed::object_identity(self.group, self.object),
             drains_brokers: rebalance_modes.iter().any(|entry| entry.str("mode") == "remove-brokers"),
-            skips_scale_down_check: skip_check.is_some_and(|value| value.as_str() == "true"),
+            skips_scale_down_check: skip_scale_down_check.is_some_and(|value| value.as_str() == "true"),
             config: settings_in(kafka.lookup("config")),
-            has_kraft_annotations: mode.is_some() && self.annotation("strimzi.io/node-pools").is_some(),
+            has_kraft_annotations: kraft_annotation.is_some()
+                && self.annotation("strimzi.io/node-pools").is_some(),
             may_get_annotations: !self.is_final() || self.may_get_annotations(),
             has_zookeeper: self.root.has("spec.zookeeper"),
             listeners: read_listeners(kafka.items("listeners")),
-            kraft_annotation: mode.cloned(),
+            kraft_annotation: kraft_annotation.cloned(),
             authorization: kafka.has("authorization").then(authorization_type),
             super_users: kafka.texts("authorization.superUsers"),
             operator_version: self.group.context.strimzi.release_near(self.group.folder).cloned(),
@@ -143,6 +144,7 @@ impl<'m> StrimziObject<'m> {
         Some(self.pool_from_spec(self.root.lookup("spec.kafka"), name, cluster_name.clone(), roles))
     }
 
+    /// Reads the replicas and storage of a pool from `spec`, which is that of a `KafkaNodePool`, or `spec.kafka` of a `Kafka` resource.
     fn pool_from_spec(&self, spec: &YamlValue, name: Text, cluster: Text, roles: Vec<Text>) -> NodePool {
         let may_patch_storage = self.group.context.may_set_key(self.object, "storage");
         NodePool {
@@ -175,6 +177,7 @@ impl<'m> StrimziObject<'m> {
             || manifests.scripts.has_kubectl_call(&["scale"], object)
     }
 
+    /// Reads a `KafkaTopic` or `KafkaUser` resource. Returns `None` if it has no name or no cluster label.
     fn read_topic_or_user(&self) -> Option<TopicOrUser> {
         let spec = self.root.lookup("spec");
         let has_acls = !spec.items("authorization.acls").is_empty();

@@ -95,6 +95,7 @@ fn parse_client(key: &str, text: &Text, suffix_start: usize) -> Option<StrimziCl
         address: text.slice().range(start..text.as_str().len() - after_port.len()).to_text(),
         cluster: before_suffix.get(start..)?.to_owned(),
         port,
+        // The key shows whether the address is a list of bootstrap servers, as `BOOTSTRAP_SERVERS` and `brokers` do.
         is_bootstrap: contains_any(&context.to_ascii_lowercase(), &["bootstrap", "broker", "kafka.server"]),
         resource: None,
     })

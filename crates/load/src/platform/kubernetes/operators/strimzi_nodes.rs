@@ -40,8 +40,8 @@ pub(super) fn add_clusters(
         cluster.node = builder.add_cluster(kafka, pods);
         first_nodes.push(cluster.node);
 
-        let lost_pools = find_lost_pools(kafka, &pools, &unlabelled, other_appliers);
-        cluster.details = StrimziDetails { omitted_pools: lost_pools, ..read_details(kafka, &pools) };
+        let omitted_pools = find_lost_pools(kafka, &pools, &unlabelled, other_appliers);
+        cluster.details = StrimziDetails { omitted_pools, ..read_details(kafka, &pools) };
         record_cluster(kafka, cluster, builder.model);
     }
 

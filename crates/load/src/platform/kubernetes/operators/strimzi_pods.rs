@@ -37,7 +37,7 @@ impl<'c> StrimziPodFactory<'c> {
             resource,
             cluster,
             kafka_spec: resource.spec.lookup("kafka"),
-            release: kafka_release(cluster),
+            release: possible_releases(cluster),
         }
     }
 
@@ -77,7 +77,7 @@ impl<'c> StrimziPodFactory<'c> {
         nodes.iter().map(|node| self.pod(node, &voters)).collect()
     }
 
-    /// Returns `true` if the cluster runs with ZooKeeper. Later releases of Strimzi ignore `spec.zookeeper` if there are controllers.
+    /// Returns `true` if the cluster runs with ZooKeeper. Later Strimzi releases ignore `spec.zookeeper` if a pool has controllers.
     fn uses_zookeeper(&self) -> bool {
         self.cluster.needs_zookeeper()
             && self.cluster.pools.iter().all(|pool| pool.role("controller").is_none())
@@ -89,7 +89,7 @@ impl<'c> StrimziPodFactory<'c> {
         for key in ["node.id", "process.roles", "listeners"] {
             settings.set_unknown(key);
         }
-        OperatorPod { incomplete: Some(self.gap(reason)), ..self.base_pod(settings) }
+        OperatorPod { settings_gap: Some(self.gap(reason)), ..self.base_pod(settings) }
     }
 
     /// Returns a pod with the facts that hold for the whole cluster, and with `spec.kafka.config` added to `settings`.
@@ -114,7 +114,7 @@ impl<'c> StrimziPodFactory<'c> {
             cluster_id: None,
             is_paused: self.resource.annotation("strimzi.io/pause-reconciliation").as_str() == "true",
             settings,
-            incomplete: self.gap_in_settings(),
+            settings_gap: self.gap_in_settings(),
             release: self.release.clone(),
         }
     }
@@ -141,14 +141,18 @@ impl<'c> StrimziPodFactory<'c> {
         let section = |key: &str| {
             if node.pool_spec.has(key) { node.pool_spec.lookup(key) } else { self.kafka_spec.lookup(key) }
         };
-        let is_final = self.cluster.is_applied_as_written && !pool.is_patched;
+        let is_applied_as_written = self.cluster.is_applied_as_written && !pool.is_patched;
         OperatorPod {
             pool: pool.name.as_str().to_owned(),
             ordinal: node.ordinal,
             name: self.pod_name(node),
             has_unknown_count: pool_size(pool).is_none(),
             hosts: self.aliases(node),
-            memory_limit: if is_final { section("resources").text("limits.memory") } else { None },
+            memory_limit: if is_applied_as_written {
+                section("resources").text("limits.memory")
+            } else {
+                None
+            },
             max_heap: section("jvmOptions").text("-Xmx"),
             keeps_data: pool.keeps_data(),
             ..self.base_pod(self.generated_settings(node, voters))
@@ -182,6 +186,7 @@ impl<'c> StrimziPodFactory<'c> {
         hosts
     }
 
+    /// Returns the settings that Strimzi itself gives `node`. `voters` is the value for `controller.quorum.voters`.
     fn generated_settings(&self, node: &PoolNode<'_>, voters: &str) -> PodSettings {
         let mut settings = PodSettings::new(self.cluster.name.span());
         if self.uses_zookeeper() {
@@ -268,6 +273,7 @@ fn pool_nodes<'p>(
             if size.is_some() { kept_ids.ids_of_pool(pool.name.as_str(), initial_ids) } else { Vec::new() };
         let removed = kept_ids.removed_ordinals(pool.name.as_str(), size, ids_to_remove(resource));
 
+        // The nodes that `strimzi.io/remove-node-ids` takes out of a running pool leave gaps among the ordinals.
         let ordinals = (0..=u32::MAX).filter(|ordinal| !removed.contains(ordinal));
         for ordinal in ordinals.take(size.unwrap_or(1) as usize) {
             let id = match ids.get(ordinal as usize) {
@@ -294,7 +300,7 @@ fn add_log_dirs(node: &PoolNode<'_>, settings: &mut PodSettings) {
 }
 
 /// Returns the Kafka releases that `cluster` may run: its `version`, or else the operator's default, or else all that its API allows.
-fn kafka_release(cluster: &StrimziCluster) -> OperatorPodRelease {
+fn possible_releases(cluster: &StrimziCluster) -> OperatorPodRelease {
     let versions = match &cluster.version {
         Some(version) => Some(parse_version(version.as_str())),
         None => operator_default_version(cluster),

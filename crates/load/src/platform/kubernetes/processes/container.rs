@@ -28,14 +28,7 @@ pub(super) fn read_container<'m>(
         container.command_words("command").map(|command| expand_command(command, &environment));
     process.command = container.command_words("args").map(|args| expand_command(args, &environment));
 
-    let mounted_volumes = || volumes::mounted_in(workload, container);
-    process.mounts = mounted_volumes().flat_map(MountedVolume::into_mounts).collect();
-    if is_kafka || process.phase == ProcessPhase::Init {
-        hide_placeholders_in_properties(workload, &environment.variables, &mut process.mounts);
-    }
-    process.shared_volumes = mounted_volumes().filter_map(|mounted| mounted.shared_folder()).collect();
-    let empty_volumes = mounted_volumes().filter(|mounted| is_kafka && mounted.starts_empty(container));
-    process.empty_folders = empty_volumes.map(|mounted| mounted.target).collect();
+    add_mounts(workload, container, &environment, is_kafka, &mut process);
 
     process
         .other_options
@@ -57,6 +50,26 @@ pub(super) fn read_container<'m>(
             hidden_settings::environment_gap(workload.object, container, has_hidden_settings);
     }
     process
+}
+
+/// Gives `process` the mounts of `container`, the folders that it shares with other containers and, for Kafka, its empty folders.
+fn add_mounts<'m>(
+    workload: &'m WorkloadObject<'m>,
+    container: &'m YamlValue,
+    environment: &PodEnvironment,
+    is_kafka: bool,
+    process: &mut Process,
+) {
+    let mounted_volumes = || volumes::mounted_in(workload, container);
+    process.mounts = mounted_volumes().flat_map(MountedVolume::into_mounts).collect();
+    // An init container may prepare the property file that Kafka reads.
+    if is_kafka || process.phase == ProcessPhase::Init {
+        hide_placeholders_in_properties(workload, &environment.variables, &mut process.mounts);
+    }
+
+    process.shared_volumes = mounted_volumes().filter_map(|mounted| mounted.shared_folder()).collect();
+    let empty_volumes = mounted_volumes().filter(|mounted| is_kafka && mounted.starts_empty(container));
+    process.empty_folders = empty_volumes.map(|mounted| mounted.target).collect();
 }
 
 /// Expands `$(NAME)` in the words of `command` or `args`, and turns template tags and placeholders into holes.

@@ -72,6 +72,9 @@ fn is_startup_fully_visible(process: &Process) -> bool {
 }
 
 /// Returns `true` if the image may find configuration or scripts in a mount whose content is not among the files.
+///
+/// Only paths that suggest such content count, such as `/etc/kafka` or `/scripts`. Certificates do not, and nor do paths that an
+/// `official_image` is known not to read.
 fn may_read_unknown_mount(process: &Process, official_image: Option<&ImageFacts>) -> bool {
     const CONFIG_PATH_HINTS: [&str; 7] = ["config", "conf", "/etc", "/mnt", "script", "/opt/kafka", "secret"];
     process.mounts.iter().any(|mount| {

@@ -88,7 +88,7 @@ fn add_networking<'m>(workload: &WorkloadObject<'m>, services: &GroupServices<'m
     }
 }
 
-/// Returns the process of the main container. For Kafka without patches, the init containers are attached as its preparations.
+/// Returns the process of the main container. If it runs Kafka and has no patches, it also gets its `init_containers`.
 fn main_process<'m>(workload: &'m WorkloadObject<'m>, instance: &Arc<Instance>) -> Process {
     let WorkloadObject { group, object, name, spec, main, .. } = workload;
     let new_process = |phase| Process::named(name.clone(), object.file(), Arc::clone(instance), phase);
@@ -148,6 +148,7 @@ fn init_client<'m>(
     let process = read_container(workload, container, process);
 
     let commands = &process.actions().commands;
+    // A command with `hosts` runs elsewhere, for example through `ssh`.
     let connects_to_kafka =
         commands.iter().any(|command| command.hosts.is_empty() && command.mentions("--bootstrap-server"));
     connects_to_kafka.then_some(process)

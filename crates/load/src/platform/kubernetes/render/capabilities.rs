@@ -88,6 +88,8 @@ fn first_query(text: &Text, patterns: &[String], values: &ChartValues<'_>) -> Op
 }
 
 /// Returns `true` for an `if` that requires a false value such as `.Values.kafka.enabled` or `.Values.kafkaEnabled`.
+///
+/// Only keys that end in `enabled` or `Enabled` count, and a condition with `or` or `not` is not evaluated.
 fn is_disabled_by_values(condition: &TemplatePart<'_>, values: &ChartValues<'_>) -> bool {
     let requires_all_values = condition.keyword() == Some("if")
         && !condition.text.contains("or ")

@@ -169,16 +169,16 @@ impl ChartPlan {
         mut outcomes: Vec<RenderOutcome>,
     ) -> Result<Vec<String>, String> {
         let passes = Vec::from_iter(0..outcomes.len());
-        // The first attempt ran before earlier releases skipped any templates.
-        let mut is_outdated = !self.package.skipped_templates.is_empty();
+        // All first attempts ran together, so they still had the templates that were skipped for an earlier release since then.
+        let mut is_attempt_outdated = !self.package.skipped_templates.is_empty();
         while let Some(Err(message)) = outcomes.first() {
-            if !is_outdated {
+            if !is_attempt_outdated {
                 let Some(template) = missing::template_to_skip(reader, &self.package, message) else {
                     return Err(missing::with_likely_cause(&self.package, message.clone()));
                 };
                 self.package.skipped_templates.push(template);
             }
-            is_outdated = false;
+            is_attempt_outdated = false;
             outcomes = tools.run(&passes, |pass| helm::job(&reader.sources, &self.package, release, *pass));
         }
         outcomes.into_iter().collect()
@@ -211,6 +211,7 @@ impl ChartPlan {
     /// Reports a failed release at its last values file, or else at its installation, or else at the chart.
     fn report_failure(&self, reader: &Reader<'_>, failure: FailedRelease, results: &mut RenderResults) {
         let FailedRelease { release, mut reason } = failure;
+        // Helm names the copy, such as `values-1.yaml`, but the user needs the original path.
         for (file, number) in release.values_files.iter().zip(1..) {
             reason = reason.replace(&values::name_in_copy(number), reader.sources.name(*file));
         }

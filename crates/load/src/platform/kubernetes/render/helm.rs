@@ -46,6 +46,7 @@ pub(super) fn job(sources: &Sources, package: &ChartPackage, release: &ReleaseWi
         name: release.name.clone(),
         namespace: release.namespace.as_deref().unwrap_or(DEFAULT_NAMESPACE).to_owned(),
         values: values_paths,
+        // An archive is not inspected, so its `values.schema.json` might make Helm download another schema.
         skips_schemas: package.has_archives,
     };
     Job { call, files, is_repeat: pass > 0 }

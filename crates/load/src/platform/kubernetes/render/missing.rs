@@ -21,7 +21,7 @@ const KAFKA_SPELLINGS: [&str; 3] = ["kafka", "Kafka", "KAFKA"];
 const MISSING_DEPENDENCY_ERRORS: [&str; 5] =
     ["no template", "not defined", "nil pointer", "error calling include", "invalid value"];
 
-/// Returns `true` if the chart's only connection to Kafka is a missing dependency on Bitnami's chart.
+/// Returns `true` if the chart's only connection to Kafka is a missing dependency on Bitnami's chart, so that Helm is not needed.
 pub(super) fn only_wraps_bitnami(reader: &Reader<'_>, package: &ChartPackage) -> bool {
     package.missing.iter().any(MissingDependency::is_read_without_helm)
         && package
@@ -51,6 +51,9 @@ fn may_be_due_to_missing_dependency(package: &ChartPackage, message: &str) -> bo
 }
 
 /// Returns `true` if `template` may define Kafka nodes or their networking, so that skipping it would cause false findings.
+///
+/// That is a template that is named after Kafka or deploys it, or a Service, StatefulSet or NetworkPolicy that mentions Kafka,
+/// is headless or has the port 9092. `NOTES.txt` is only a message for the user.
 fn is_needed_by_nodes(reader: &Reader<'_>, template: FileId) -> bool {
     let name = reader.sources.name(template).rsplit("templates/").next().unwrap_or_default();
     if name == "NOTES.txt" {
@@ -86,6 +89,7 @@ pub(super) fn check_required_defaults(
             continue;
         }
 
+        // The dependency is at `PARENT/charts/NAME`.
         let parent_templates =
             package.files_with_prefix(path::join(&dependency.copy_folder, "../../templates") + "/");
         let node_templates = parent_templates.filter(|(_, file)| files_deploy_kafka(reader, &[*file]));

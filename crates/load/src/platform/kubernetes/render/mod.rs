@@ -132,11 +132,11 @@ impl RenderResults {
         names
     }
 
-    /// Records that the `subject` at `span`, such as a "Helm chart", was not rendered. `inputs` are the files that `reason` may quote.
-    fn add_failure(&mut self, span: Span, subject: &'static str, reason: String, inputs: &[FileId]) {
+    /// Records that the input at `span`, such as a "Helm chart", was not rendered. `inputs` are the files that `reason` may quote.
+    fn add_failure(&mut self, span: Span, input_kind: &'static str, reason: String, inputs: &[FileId]) {
         self.failures.push(UnreadDeployment {
             span,
-            kind: UnreadKind::NotRendered { input_kind: subject, reason, inputs: inputs.to_vec() },
+            kind: UnreadKind::NotRendered { input_kind, reason, inputs: inputs.to_vec() },
         });
     }
 }

@@ -34,13 +34,14 @@ pub(super) struct Kustomization {
 
 /// The context of a value that is being rewritten.
 #[derive(Clone, Copy)]
-struct Context<'c> {
+struct ValueContext<'c> {
     /// The path of the file that contains the value.
     file: &'c str,
     /// The nearest key above the value, or `None` at the root of a kustomization.
     key: Option<&'c str>,
     /// The index of the first resource that the enclosing kustomization applies to.
     first_resource: usize,
+    /// Whether the value belongs to a `secretGenerator`, so that it and the files that it names must be hidden from the output.
     is_secret: bool,
 }
 
@@ -122,7 +123,7 @@ impl OverlayCopy {
         let root = self.parse_documents(reader, file).into_iter().next().unwrap_or(YamlValue::Missing);
 
         self.folders_in_progress.push(folder.to_owned());
-        let context = Context { file: &name, key: None, first_resource, is_secret: false };
+        let context = ValueContext { file: &name, key: None, first_resource, is_secret: false };
         let json = self.rewrite(reader, &root, KUSTOMIZATION, context).unwrap_or(json!({}));
         self.folders_in_progress.pop();
 
@@ -147,12 +148,12 @@ impl OverlayCopy {
         reader: &mut Reader<'_>,
         value: &YamlValue,
         shape: FieldShape,
-        context: Context<'_>,
+        context: ValueContext<'_>,
     ) -> Option<Json> {
         match (shape, value) {
             (_, YamlValue::Missing | YamlValue::Scalar(_, None)) => None,
             (FieldShape::Secret(inner), _) => {
-                self.rewrite(reader, value, *inner, Context { is_secret: true, ..context })
+                self.rewrite(reader, value, *inner, ValueContext { is_secret: true, ..context })
             }
             (FieldShape::Scalar, YamlValue::Scalar(text, kind)) => {
                 if context.is_secret {
@@ -196,7 +197,7 @@ impl OverlayCopy {
         reader: &mut Reader<'_>,
         entries: &[(Text, YamlValue)],
         fields: &[FieldGroup],
-        context: Context<'_>,
+        context: ValueContext<'_>,
     ) -> Json {
         // `components` goes last, because components apply to all resources, even to those that are listed after them.
         let mut entries = Vec::from_iter(entries);
@@ -211,7 +212,7 @@ impl OverlayCopy {
                 ));
                 continue;
             };
-            let Some(json) = self.rewrite(reader, value, shape, Context { key: Some(name), ..context })
+            let Some(json) = self.rewrite(reader, value, shape, ValueContext { key: Some(name), ..context })
             else {
                 continue;
             };
@@ -228,7 +229,7 @@ impl OverlayCopy {
         reader: &mut Reader<'_>,
         entry: &Text,
         kind: OverlayReference,
-        context: Context<'_>,
+        context: ValueContext<'_>,
     ) -> Option<Json> {
         // An empty string is treated like null.
         if entry.as_str().is_empty() {
@@ -266,7 +267,7 @@ impl OverlayCopy {
         reader: &mut Reader<'_>,
         entry: &Text,
         first_resource: usize,
-        context: Context<'_>,
+        context: ValueContext<'_>,
     ) -> Option<String> {
         let target = self.resolve_path(reader, entry.slice(), context)?;
         if reader.files.kind(&target) == Kind::Directory {
@@ -285,7 +286,7 @@ impl OverlayCopy {
         &mut self,
         reader: &mut Reader<'_>,
         entry: &Text,
-        context: Context<'_>,
+        context: ValueContext<'_>,
     ) -> Option<String> {
         let (name, documents) = if is_inline_yaml(entry) {
             (context.file.to_owned(), embedded_yaml::parse(entry))
@@ -301,7 +302,8 @@ impl OverlayCopy {
             if document.str("apiVersion") != "builtin" || !ALLOWED_TRANSFORMERS.contains(&kind) {
                 return self.refuse(format!("{name} has a transformer that may need a plugin or a download"));
             }
-            let json = self.rewrite(reader, document, TRANSFORMER, Context { file: &name, ..context })?;
+            let json =
+                self.rewrite(reader, document, TRANSFORMER, ValueContext { file: &name, ..context })?;
             texts.push(plain_yaml::serialize(&json));
         }
         if texts.is_empty() && is_inline_yaml(entry) {
@@ -323,7 +325,7 @@ impl OverlayCopy {
         &mut self,
         reader: &mut Reader<'_>,
         entry: Slice<'_>,
-        context: Context<'_>,
+        context: ValueContext<'_>,
     ) -> Option<String> {
         let Some(target) = self.resolve_path(reader, entry, context) else {
             // The entry may be a password that belongs under `literals`.
@@ -347,12 +349,13 @@ impl OverlayCopy {
         &mut self,
         reader: &Reader<'_>,
         entry: Slice<'_>,
-        context: Context<'_>,
+        context: ValueContext<'_>,
     ) -> Option<String> {
         let (file, entry) = (context.file, entry.as_str());
         let target = path::join(path::parent(file), entry);
         let kind = reader.files.kind(&target);
 
+        // Kustomize also clones `git@host:repo`, `host/repo?ref=v1` and `github.com/org/repo`, which have no scheme.
         let may_be_remote =
             entry.contains([':', '@', '?']) || entry.to_ascii_lowercase().starts_with("github.com");
         if entry.contains("://") || (may_be_remote && kind != Kind::File) {

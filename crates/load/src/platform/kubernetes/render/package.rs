@@ -133,6 +133,7 @@ impl ChartPackage {
             // A `file://` dependency needs no download, so it is copied from its own folder.
             let local_folder = dependencies::local_folder(entry, &parent.folder)
                 .filter(|folder| reader.files.kind(&path::child(folder, "Chart.yaml")) == Kind::File);
+            // Such a name would lead to a folder other than a subfolder of `charts/` in the copy.
             if matches!(name, "" | "." | "..") {
                 continue;
             }
@@ -195,6 +196,7 @@ impl ChartPackage {
         }
 
         self.has_archives |= copy_path.ends_with(".tgz");
+        // An archive may contain any template, whereas a README only talks about functions such as `now`.
         self.may_have_random_values |= self.has_archives
             || (!copy_path.ends_with(".md") && reader.mentions(file, &random::NONDETERMINISTIC_FUNCTIONS));
         self.files.insert(copy_path, file);

@@ -46,7 +46,9 @@ pub(super) fn with_holes(first: &str, second: &str) -> Option<String> {
 
 /// Returns the spans of all keys and scalar values, in document order.
 fn scalar_spans(document: &str) -> Vec<Span> {
-    let tree = yaml::parse(FileId(0), &FileContent::utf8(document), false);
+    // Only the offsets are used, so any file id will do.
+    let may_have_directive = false;
+    let tree = yaml::parse(FileId(0), &FileContent::utf8(document), may_have_directive);
     let scalars =
         yaml_fields::all_nodes(&tree).filter(|node| matches!(tree.kind(*node), YamlKind::Scalar(_)));
     let mut spans: Vec<Span> = scalars.map(|node| tree.span(node)).collect();

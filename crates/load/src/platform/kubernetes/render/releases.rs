@@ -54,6 +54,7 @@ impl ReleaseWithFiles {
         }
     }
 
+    /// Returns the release that `install` creates. The chart's own `values.yaml` is left out of its files, as it holds the defaults.
     fn from_install(reader: &Reader<'_>, chart: &ChartFolder, install: &ChartInstall) -> ReleaseWithFiles {
         let defaults_file = default_values_file(reader, chart);
         let files = install.value_files.iter().copied().filter(|file| Some(*file) != defaults_file).collect();
@@ -70,7 +71,9 @@ impl ReleaseWithFiles {
         release
     }
 
-    /// Records the release in `release_names`, and adopts the name and namespace under which it is comparable with the earlier revision.
+    /// Records the release in `release_names`, and takes the name and namespace to render it with.
+    ///
+    /// When two revisions are compared, these may be the earlier ones, so that a guessed name does not look like a rename.
     pub(super) fn resolve_name(
         &mut self,
         reader: &Reader<'_>,
@@ -211,6 +214,7 @@ pub(super) fn infer_from_files(
         releases.push(ReleaseWithFiles::new(reader, chart, None, Vec::new()));
     }
 
+    // A values file that no installation uses is rendered under the name of the first installation.
     let name = installs.first().and_then(|install| install.name.clone());
     let defaults_file = default_values_file(reader, chart);
     let defaults = defaults_file.map_or(YamlValue::Missing, |file| values::read(reader, file));

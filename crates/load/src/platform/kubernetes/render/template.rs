@@ -53,17 +53,17 @@ pub(super) fn parse_lines(file: FileId, text: &str) -> TemplateLines<'_> {
     {
         let is_action = rest.starts_with("{{");
         let token = if is_action { leading_action(rest) } else { leading_literal(rest) };
-        let content = if is_action {
+        let part_text = if is_action {
             token.trim_matches(['{', '}', '-']).trim()
         } else if token.ends_with('\n') {
             token.trim_end()
         } else {
             token
         };
-        if !content.is_empty() {
-            let length = if is_action { token.len() } else { content.len() };
+        if !part_text.is_empty() {
+            let length = if is_action { token.len() } else { part_text.len() };
             line.push(TemplatePart {
-                text: content,
+                text: part_text,
                 span: Span::new(file, offset..offset + length),
                 is_action,
             });

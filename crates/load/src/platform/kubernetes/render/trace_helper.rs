@@ -53,6 +53,7 @@ fn helper_lines<'l, 't>(
 ) -> Vec<&'l [TemplatePart<'t>]> {
     let mut names = vec![helper];
     let mut lines = Vec::new();
+    // `names` grows while it is visited.
     for index in 0..MAX_HELPERS {
         let Some(body) = names.get(index).and_then(|name| named_templates.get(*name)) else { continue };
         lines.extend(body.iter().map(Vec::as_slice));

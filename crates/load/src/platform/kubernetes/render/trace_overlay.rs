@@ -129,16 +129,16 @@ impl<'p> FieldTracer<'p> {
 
     /// Returns the text that set the scalar `built`, or `None` if that is unknown or ambiguous.
     fn find_scalar_source(&self, key: &str, built: &Text, layers: &[Layer<'p>]) -> Option<&'p Text> {
-        let equal: Vec<&Layer<'p>> = current_layers(layers)
+        let layers_with_value: Vec<&Layer<'p>> = current_layers(layers)
             .filter(|layer| layer.value.scalar().is_some_and(|text| text.as_str() == built.as_str()))
             .collect();
-        match equal.as_slice() {
+        match layers_with_value.as_slice() {
             // A patch only repeats these keys to identify its target.
             [first, ..] if matches!(key, "name" | "kind" | "apiVersion") => first.value.scalar(),
             [only] => only.value.scalar(),
             [.., last] if last.is_certain => last.value.scalar(),
             [] if key == "image" => self.find_image_override(built),
-            // A `name`, or a reference such as `serviceName`, may have gained a prefix or a suffix.
+            // A `name`, or a reference such as `serviceName`, may have gained a prefix or a suffix. `ame` matches either case.
             [] if key.ends_with("ame") => {
                 let original = current_layers(layers).find_map(|layer| layer.value.scalar())?;
                 if built.as_str().contains(original.as_str()) { Some(original) } else { None }

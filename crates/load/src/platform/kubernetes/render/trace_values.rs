@@ -19,12 +19,13 @@ pub(super) fn action_origins(
     scopes: &[&str],
 ) -> Vec<RenderedOrigin> {
     let paths: Vec<&str> = action.value_paths().collect();
-    let is_local = action.text.starts_with(['.', '$'])
+    let prints_dot_or_variable = action.text.starts_with(['.', '$'])
         && paths.is_empty()
         && !action.text.contains(".Release")
         && !action.text.contains(".Chart");
     let field = accessed_field(action.text);
-    let printed = PrintedAction { document, line_index, action, output, scopes, paths, is_local, field };
+    let printed =
+        PrintedAction { document, line_index, action, output, scopes, paths, prints_dot_or_variable, field };
 
     if let Some(leaf) = printed.find_referenced_leaf().or_else(|| printed.find_leaf_by_field_name()) {
         return vec![origin_through(action, output, leaf.text.span())];
@@ -51,8 +52,8 @@ struct PrintedAction<'a> {
     /// The value paths that the action itself names.
     paths: Vec<&'a str>,
     /// Whether the action prints `.`, a variable, or a field of either, rather than naming a path in `.Values`.
-    is_local: bool,
-    /// The result of [`accessed_field`].
+    prints_dot_or_variable: bool,
+    /// The field at the end of the action's first word, such as `replicas` in `$pool.replicas`.
     field: Option<&'a str>,
 }
 
@@ -67,9 +68,10 @@ impl<'a> PrintedAction<'a> {
         if self.paths.iter().any(|path| leaf.position.is_at(path)) {
             return true;
         }
-        self.is_local && self.scopes.iter().any(|scope| self.refers_through_scope(leaf, scope))
+        self.prints_dot_or_variable && self.scopes.iter().any(|scope| self.refers_through_scope(leaf, scope))
     }
 
+    /// Returns `true` if `leaf` is the value of `scope` itself, or is inside it with the key and the list item that the output suggests.
     fn refers_through_scope(&self, leaf: &ValuesLeaf<'_>, scope: &str) -> bool {
         if leaf.position.is_at(scope) {
             return true;
@@ -108,7 +110,7 @@ impl<'a> PrintedAction<'a> {
     ///
     /// Outside `range` and `with`, the variable in `$pool.replicas` may refer to any section of the values.
     fn find_leaf_by_field_name(&self) -> Option<&'a ValuesLeaf<'a>> {
-        if !self.is_local || !self.scopes.is_empty() || self.has_default() {
+        if !self.prints_dot_or_variable || !self.scopes.is_empty() || self.has_default() {
             return None;
         }
         let field = self.field?;
@@ -147,7 +149,7 @@ impl<'a> PrintedAction<'a> {
 
     /// Traces the output of `$key` in `range $key, $value := .Values.config` to the key in the values.
     fn loop_key_origin(&self) -> Option<RenderedOrigin> {
-        if !self.is_local || self.field.is_some() {
+        if !self.prints_dot_or_variable || self.field.is_some() {
             return None;
         }
         let entries = self.scopes.iter().flat_map(|scope| self.document.values.root.lookup(scope).entries());

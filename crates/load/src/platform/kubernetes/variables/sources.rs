@@ -119,7 +119,8 @@ pub(crate) fn secret_cluster_id<'m>(
     let entry = container.items("env").iter().rfind(|entry| entry.str("name").ends_with("CLUSTER_ID"))?;
     let source = SourceReference::in_env(entry).filter(SourceReference::is_secret)?;
 
-    // Any other Secret may be a stand-in for one that a script or an operator creates.
+    // The value is only trusted if this is the only Secret with its name, or the same chart or overlay generates it.
+    // Otherwise the manifest may be a stand-in for a Secret that a script or an operator creates.
     let is_unique = group.context.unique_object(source.kind, source.name()).is_some();
     let is_generated = group.generated.is_some() && group.get(source.kind, source.name()).is_some();
     if !is_unique && !is_generated {
@@ -136,6 +137,9 @@ pub(crate) fn missing_keys<'m>(group: &ObjectGroup<'m>, container: &'m YamlValue
     container.items("env").iter().filter_map(|entry| check_key_exists(group, entry)).collect()
 }
 
+/// Returns the key that an entry of `env` requires but its ConfigMap or Secret lacks.
+///
+/// Returns `None` if the reference has `optional`, or unless the object is in `group` and is the only one with its name.
 fn check_key_exists<'m>(group: &ObjectGroup<'m>, entry: &'m YamlValue) -> Option<MissingKey> {
     let source = SourceReference::in_env(entry)?;
     if source.fields.has("optional") || group.get(source.kind, source.name()).is_none() {

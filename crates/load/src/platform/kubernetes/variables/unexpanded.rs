@@ -53,6 +53,8 @@ fn find_in_env(container: &YamlValue) -> Vec<Reference> {
 }
 
 /// Returns `true` for a variable such as Bitnami's `KAFKA_NODE_ID_COMMAND`, whose value is a shell command.
+///
+/// A value that starts with `${` is treated as a reference instead.
 fn is_run_by_shell(entry: &YamlValue) -> bool {
     entry.str("name").ends_with("_COMMAND") && !entry.str("value").starts_with("${")
 }

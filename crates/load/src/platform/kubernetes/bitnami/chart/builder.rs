@@ -64,6 +64,7 @@ impl<'c> ChartObjectBuilder<'c> {
             None => YamlValue::Missing,
         };
         let labels = [
+            // `map` splits its keys at each dot that is not escaped.
             ("app\\.kubernetes\\.io/instance", instance),
             ("app\\.kubernetes\\.io/name", name),
             ("app\\.kubernetes\\.io/part-of", self.literal("kafka")),
@@ -93,6 +94,7 @@ impl<'c> ChartObjectBuilder<'c> {
             None => format!(":{}", values.text("image.tag")),
         };
 
+        // The image points to the tag if the user has written one.
         let path =
             if values.written("image.tag").place().is_some() { "image.tag" } else { "image.repository" };
         scalar(values.generated(format!("{prefix}{repository}{suffix}"), path))

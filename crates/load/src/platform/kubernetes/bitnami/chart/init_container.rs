@@ -49,16 +49,17 @@ struct ExternalAddresses {
     /// The host of all pods.
     host: Option<Text>,
     /// A comma-separated host for each pod.
-    hosts: Option<Text>,
+    host_list: Option<Text>,
     /// The port of all pods.
     port: Option<Text>,
     /// A comma-separated port for each pod.
-    ports: Option<Text>,
+    port_list: Option<Text>,
     /// The text `true`, if each pod adds its ordinal to `port`.
     port_autoincrement: Option<Text>,
 }
 
 impl ExternalAddresses {
+    /// Reads the addresses from `externalAccess`. Which keys apply depends on the type of the role's external Services.
     fn read(values: &BitnamiValues<'_>, role: ChartRole) -> ExternalAddresses {
         let list = |key: &str| join_list_items(values.written(&role.external_service_path(key)));
         let host = values.non_empty(&role.external_service_path("domain"));
@@ -67,21 +68,22 @@ impl ExternalAddresses {
             || values.is_enabled("defaultInitContainers.autoDiscovery.enabled");
 
         match values.text(&role.external_service_path("type")).as_str() {
+            // Auto-discovery finds the host of a load balancer, or the port of a NodePort Service, once the pod runs.
             "LoadBalancer" if has_auto_discovery => Self { port, ..Self::default() },
             "LoadBalancer" => {
-                let hosts = list("loadBalancerNames").or_else(|| list("loadBalancerIPs"));
-                Self { hosts, port, ..Self::default() }
+                let host_list = list("loadBalancerNames").or_else(|| list("loadBalancerIPs"));
+                Self { host_list, port, ..Self::default() }
             }
             "NodePort" if has_auto_discovery => Self { host, ..Self::default() },
             "NodePort" => {
-                let hosts = list("externalIPs")
+                let host_list = list("externalIPs")
                     .filter(|_| !values.is_enabled(&role.external_service_path("useHostIPs")));
-                let ports = list("nodePorts");
-                let port = if ports.is_some() { None } else { port };
-                Self { host, hosts, port, ports, port_autoincrement: None }
+                let port_list = list("nodePorts");
+                let port = if port_list.is_some() { None } else { port };
+                Self { host, host_list, port, port_list, port_autoincrement: None }
             }
             "ClusterIP" if values.has_kafka_4() && list("loadBalancerNames").is_some() => {
-                Self { hosts: list("loadBalancerNames"), port, ..Self::default() }
+                Self { host_list: list("loadBalancerNames"), port, ..Self::default() }
             }
             "ClusterIP" => {
                 let port_autoincrement = Some(values.generated("true", "externalAccess"));
@@ -95,9 +97,9 @@ impl ExternalAddresses {
     fn into_variables(self) -> impl Iterator<Item = YamlValue> {
         let variables = [
             ("EXTERNAL_ACCESS_HOST", self.host),
-            ("EXTERNAL_ACCESS_HOSTS_LIST", self.hosts),
+            ("EXTERNAL_ACCESS_HOSTS_LIST", self.host_list),
             ("EXTERNAL_ACCESS_PORT", self.port),
-            ("EXTERNAL_ACCESS_PORTS_LIST", self.ports),
+            ("EXTERNAL_ACCESS_PORTS_LIST", self.port_list),
             ("EXTERNAL_ACCESS_PORT_AUTOINCREMENT", self.port_autoincrement),
         ];
         variables.into_iter().filter_map(|(name, value)| Some(env_entry(name, value?)))

@@ -35,6 +35,7 @@ pub(super) fn stateful_set(builder: &ChartObjectBuilder<'_>, role: ChartRole) ->
         Storage::ClaimTemplate(template) => claim_templates.push(template),
         Storage::Volume(volume) => volumes.push(volume),
     }
+    // The mount for log files is not modelled, so only its claim template is kept, as an immutable field of the StatefulSet.
     if let Storage::ClaimTemplate(template) = storage(builder, role, "logs", "logPersistence") {
         claim_templates.push(template);
     }
