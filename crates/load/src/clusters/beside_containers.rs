@@ -10,8 +10,9 @@ use crate::shared::properties::same_node;
 use kraftlint_model::kafka::quorum;
 use kraftlint_model::{Cluster, ResolvedHost};
 
-/// The position of the cluster that has a container with this name and controller port, below a folder. `None` if there are several.
-type ByVoter<'m> = HashMap<(&'m str, Cow<'m, str>, u16), Option<usize>>;
+/// Maps a folder and a voter's host and port to the position of the cluster that has this container below the folder.
+/// The position is `None` if several clusters have one.
+type ClustersByVoter<'m> = HashMap<(&'m str, Cow<'m, str>, u16), Option<usize>>;
 
 /// Adds each of the `files`, which are in no cluster yet, to the cluster of the container that was selected for it. Returns the others.
 pub(super) fn add_to_containers(
@@ -74,16 +75,16 @@ fn has_only_broker_files(model: &Model, cluster: &Cluster) -> bool {
     !cluster.nodes.is_empty() && members(model, cluster).all(is_broker_file)
 }
 
-fn index_controllers<'m>(clusters: &[Cluster], model: &'m Model) -> ByVoter<'m> {
-    let mut by_voter = ByVoter::default();
+fn index_controllers<'m>(clusters: &[Cluster], model: &'m Model) -> ClustersByVoter<'m> {
+    let mut by_voter = ClustersByVoter::default();
     for (position, cluster) in clusters.iter().enumerate() {
         let containers = members(model, cluster).filter(|node| node.process.is_some() && !model.is_pod(node));
         for node in containers.filter(|node| node.is_controller()) {
             let Some(voter) = own_voter(model, node) else { continue };
             for folder in path::upwards(&node.folder) {
-                let known =
+                let owner =
                     by_voter.entry((folder, voter.host.clone(), voter.port)).or_insert(Some(position));
-                *known = known.filter(|known| *known == position);
+                *owner = owner.filter(|owner| *owner == position);
             }
         }
     }
@@ -97,11 +98,11 @@ fn own_voter<'m>(model: &Model, container: &'m Node) -> Option<quorum::Controlle
     container.quorum_addresses()?.into_iter().find(|voter| is_own(&voter.host))
 }
 
-/// The cluster that the one at `position` is meant for, if it only has brokers in property files.
+/// Returns the cluster that the one at `position` is meant for, if it only has brokers in property files.
 fn home_of_brokers(
     clusters: &[Cluster],
     position: usize,
-    by_voter: &ByVoter<'_>,
+    by_voter: &ClustersByVoter<'_>,
     model: &Model,
 ) -> Option<usize> {
     let brokers = clusters.get(position).filter(|cluster| has_only_broker_files(model, cluster))?;
@@ -115,12 +116,12 @@ fn home_of_brokers(
     (!containers.any(is_repeated)).then_some(home)
 }
 
-/// The cluster of a voter of the broker, in the nearest folder around both.
-fn listed_cluster(broker: &Node, by_voter: &ByVoter<'_>) -> Option<usize> {
+/// Returns the position of the cluster that has one of the broker's voters, in the nearest folder around both.
+fn listed_cluster(broker: &Node, by_voter: &ClustersByVoter<'_>) -> Option<usize> {
     for folder in path::upwards(&broker.folder) {
         for voter in broker.quorum_addresses()? {
-            if let Some(found) = by_voter.get(&(folder, voter.host, voter.port)) {
-                return *found;
+            if let Some(position) = by_voter.get(&(folder, voter.host, voter.port)) {
+                return *position;
             }
         }
     }

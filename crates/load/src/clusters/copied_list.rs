@@ -9,6 +9,7 @@ use kraftlint_model::{Cluster, ResolvedHost};
 /// Limits the work, because each list is compared with each controller. One wrong list only joins two clusters.
 const MAX_LISTS: usize = 4;
 
+/// Splits each of the `clusters` that consists of several complete quorums into one cluster for each.
 pub(super) fn separate(clusters: &mut Vec<Cluster>, model: &Model) {
     for cluster in std::mem::take(clusters) {
         let Some(parts) = by_quorum(&cluster, model) else {
@@ -27,18 +28,18 @@ pub(super) fn separate(clusters: &mut Vec<Cluster>, model: &Model) {
 /// controller has the list of another quorum.
 fn by_quorum(cluster: &Cluster, model: &Model) -> Option<Vec<Vec<NodeRef>>> {
     let nodes = || cluster.nodes.iter().filter_map(|at| model.node(*at));
-    fn text(node: &Node) -> Option<&str> {
-        node.quorum_list().map(Text::as_str)
-    }
-    let first = text(nodes().next()?);
-    if nodes().all(|node| text(node) == first) {
+    let first = written_list(nodes().next()?);
+    if nodes().all(|node| written_list(node) == first) {
         return None;
     }
 
     let mut parts = BTreeMap::new();
     for node in nodes() {
         let part: &mut Vec<NodeRef> = parts.entry(node.quorum_addresses()?).or_default();
-        part.extend((!node.is_controller()).then_some(node.node_ref));
+        // A controller may have the wrong list, so it is assigned below, by the entry that names it.
+        if !node.is_controller() {
+            part.push(node.node_ref);
+        }
     }
     if !(2..=MAX_LISTS).contains(&parts.len()) {
         return None;
@@ -48,7 +49,7 @@ fn by_quorum(cluster: &Cluster, model: &Model) -> Option<Vec<Vec<NodeRef>>> {
     let mut has_copy = false;
     for (list, part) in &mut parts {
         for entry in list {
-            let position = unmatched.iter().position(|node| is_at(model, node, entry))?;
+            let position = unmatched.iter().position(|node| is_named_by_entry(model, node, entry))?;
             let controller = unmatched.swap_remove(position);
             has_copy |= controller.quorum_addresses().as_ref() != Some(list);
             part.push(controller.node_ref);
@@ -58,8 +59,12 @@ fn by_quorum(cluster: &Cluster, model: &Model) -> Option<Vec<Vec<NodeRef>>> {
     (unmatched.is_empty() && has_copy).then(|| parts.into_values().collect())
 }
 
+fn written_list(node: &Node) -> Option<&str> {
+    node.quorum_list().map(Text::as_str)
+}
+
 /// Returns `true` if `node` has the host of `entry`, and its id if the entry has one.
-fn is_at(model: &Model, node: &Node, entry: &ControllerAddress<'_>) -> bool {
+fn is_named_by_entry(model: &Model, node: &Node, entry: &ControllerAddress<'_>) -> bool {
     let has_host = match model.resolve(node, &entry.host) {
         ResolvedHost::OwnStack => !address::is_loopback(&entry.host),
         ResolvedHost::Outside(host) => model.claims(node, &host),

@@ -8,12 +8,12 @@ use kraftlint_knowledge::script::FormatCall;
 pub(super) type FormatsByNode<'s> = HashMap<NodeRef, Vec<&'s FormatCall>>;
 
 /// Returns the commands for each node outside a container. A command is for the node whose file it names, or else for a file with
-/// the same name next to the script.
+/// the same name next to the script. Commands that run on another host or in a container are skipped.
 pub(super) fn find<'s>(model: &Model, sources: &Sources, scripts: &'s [LocatedScript]) -> FormatsByNode<'s> {
     let on_hosts = model.nodes.iter().filter(|node| node.process.is_none());
     let by_file = HashMap::from_iter(on_hosts.map(|node| (sources.name(node.anchor.file), node.node_ref)));
 
-    let mut found = FormatsByNode::default();
+    let mut formats_by_node = FormatsByNode::default();
     for LocatedScript { folder, script } in scripts {
         for format in &script.formats {
             let (Some(config), Some(_), None) = (&format.config, &format.initial_controllers, &format.host)
@@ -22,9 +22,9 @@ pub(super) fn find<'s>(model: &Model, sources: &Sources, scripts: &'s [LocatedSc
             };
             let names = [config.as_str(), path::file_name(config.as_str())];
             if let Some(node) = names.iter().find_map(|name| by_file.get(path::join(folder, name).as_str())) {
-                found.entry(*node).or_default().push(format);
+                formats_by_node.entry(*node).or_default().push(format);
             }
         }
     }
-    found
+    formats_by_node
 }

@@ -5,17 +5,19 @@
 //! Within each set:
 //!
 //! 1. A cluster is complete in the smallest scope (project or file, folder, parent folder …) in which each voter or bootstrap server
-//!    has a node (`NodeGrouper::close`).
-//! 2. The remaining nodes join the nodes with which they share a voter or bootstrap server (`NodeGrouper::join`).
+//!    has a node (`NodeGrouper::close_complete_groups`).
+//! 2. The remaining nodes join the nodes with which they share a voter or bootstrap server (`NodeGrouper::join_open_groups`).
 //! 3. A node that a wrong voter or a repeated id has cut off joins the nodes next to it (`strays`).
 //! 4. Nodes that name no quorum are grouped by the location of their files (`side_by_side`).
 //!
 //! Property files that may be unused are added last (`beside_containers`). Two complete clusters of several nodes each are never
 //! merged: ten examples in one folder are ten clusters. Step 3 may move a single node that is complete by itself.
+//!
+//! This file also names the clusters, and has the parser for bootstrap servers ([`servers`]) that their clients are matched with.
 
 use std::borrow::Cow;
 
-use super::grouper::{ALONE, NodeGrouper};
+use super::grouper::{ALONE_EVIDENCE, NodeGrouper};
 use super::members::QuorumViews;
 use super::separate_sets::{self, compose_stage};
 use super::{beside_containers, copied_list, founding_formats, quorum_view, side_by_side, strays};
@@ -44,33 +46,35 @@ pub(crate) fn group(
     selected: &ServerFileSelection,
     root_name: &str,
 ) -> (Clusters, GuessedMembers) {
-    let mut free: Vec<NodeRef> = model.nodes.refs().collect();
+    let mut ungrouped: Vec<NodeRef> = model.nodes.refs().collect();
     // These property files describe the containers' cluster a second time, so they stay separate whatever the user declares.
-    let repeated = take_property_files(&mut free, model, |file| selected.in_second_cluster.contains(file));
-    let mut clusters = take_declared_clusters(&mut free, model, sources, options);
-    let operated = Vec::from_iter(
-        free.extract_if(.., |at| model.node(*at).is_some_and(|node| node.operator_member.is_some())),
-    );
+    let repeated =
+        take_property_files(&mut ungrouped, model, |file| selected.in_second_cluster.contains(file));
+    let mut clusters = take_declared_clusters(&mut ungrouped, model, sources, options);
+    let operated =
+        Vec::from_iter(ungrouped.extract_if(.., |node_ref| {
+            model.node(*node_ref).is_some_and(|node| node.operator_member.is_some())
+        }));
     // A file that may be unused must not affect how the other nodes are grouped, or what their cluster is called.
     let maybe_unused =
-        take_property_files(&mut free, model, |file| selected.peer_containers.contains_key(file));
-    free.extend(repeated);
-    free.order();
+        take_property_files(&mut ungrouped, model, |file| selected.peer_containers.contains_key(file));
+    ungrouped.extend(repeated);
+    ungrouped.order();
 
     let views = quorum_view::views(model, &founding_formats::find(model, sources, scripts));
-    let all = QuorumViews { nodes: &model.nodes, views: &views, sources };
-    let mut grouper = NodeGrouper::new(all);
+    let quorums = QuorumViews { nodes: &model.nodes, views: &views, sources };
+    let mut grouper = NodeGrouper::new(quorums);
     let mut guesses = GuessedMembers::default();
-    for nodes in separate_sets::split(model, free, sources, options, selected) {
-        let mut found = grouper.group(&nodes);
-        copied_list::separate(&mut found, model);
-        guesses.by_voter.extend(strays::join_strays(&mut found, model, sources));
-        guesses.side_by_side.extend(side_by_side::join(&mut found, model, sources));
-        guesses.side_by_side.extend(beside_containers::join_brokers(&mut found, model));
-        clusters.extend(found);
+    for nodes in separate_sets::split(model, ungrouped, sources, options, selected) {
+        let mut in_set = grouper.group(&nodes);
+        copied_list::separate(&mut in_set, model);
+        guesses.by_voter.extend(strays::join_strays(&mut in_set, model, sources));
+        guesses.side_by_side.extend(side_by_side::join(&mut in_set, model, sources));
+        guesses.side_by_side.extend(beside_containers::join_brokers(&mut in_set, model));
+        clusters.extend(in_set);
     }
 
-    let is_complete = |cluster: &Cluster| all.have_all_voters(&cluster.nodes.iter().copied().collect());
+    let is_complete = |cluster: &Cluster| quorums.have_all_voters(&cluster.nodes.iter().copied().collect());
     for cluster in &mut clusters {
         add_reasons(cluster, model, selected);
         cluster.is_complete = is_complete(cluster);
@@ -81,7 +85,7 @@ pub(crate) fn group(
     if !maybe_unused.is_empty() {
         for alone in beside_containers::add_to_containers(&mut clusters, model, maybe_unused, selected) {
             let name = default_name(model, &[alone], root_name);
-            clusters.push(Cluster { name, ..new_cluster(vec![alone], ALONE) });
+            clusters.push(Cluster { name, ..new_cluster(vec![alone], ALONE_EVIDENCE) });
         }
         for cluster in &mut clusters {
             cluster.is_complete |= is_complete(cluster);
@@ -93,34 +97,35 @@ pub(crate) fn group(
     (clusters.into(), guesses)
 }
 
-/// Removes from `free` and returns the nodes outside containers whose file `is_wanted`.
+/// Removes from `ungrouped` and returns the nodes outside containers whose file `is_wanted`.
 fn take_property_files(
-    free: &mut Vec<NodeRef>,
+    ungrouped: &mut Vec<NodeRef>,
     model: &Model,
     is_wanted: impl Fn(&FileId) -> bool,
 ) -> Vec<NodeRef> {
     let is_wanted_node = |node: &Node| node.process.is_none() && is_wanted(&node.anchor.file);
-    free.extract_if(.., |at| model.node(*at).is_some_and(is_wanted_node)).collect()
+    ungrouped.extract_if(.., |node_ref| model.node(*node_ref).is_some_and(is_wanted_node)).collect()
 }
 
-/// Returns the clusters of `--one-cluster` and of each `[[cluster]]`, and removes their nodes from `free`.
+/// Returns the clusters of `--one-cluster` and of each `[[cluster]]`, and removes their nodes from `ungrouped`.
 fn take_declared_clusters(
-    free: &mut Vec<NodeRef>,
+    ungrouped: &mut Vec<NodeRef>,
     model: &Model,
     sources: &Sources,
     options: &LoadOptions<'_>,
 ) -> Vec<Cluster> {
     let mut clusters = Vec::new();
     if options.one_cluster {
-        for (_, nodes) in by_stage(model, std::mem::take(free)) {
+        for (_, nodes) in by_stage(model, std::mem::take(ungrouped)) {
             clusters.push(Cluster { is_declared: true, ..new_cluster(nodes, "--one-cluster was passed") });
         }
     }
     for declared in options.clusters {
         let is_inside =
             |file: &FileId| declared.paths.iter().any(|top| path::is_below(sources.name(*file), top));
-        let members =
-            free.extract_if(.., |at| model.node(*at).is_some_and(|node| node.files.iter().any(is_inside)));
+        let members = ungrouped.extract_if(.., |node_ref| {
+            model.node(*node_ref).is_some_and(|node| node.files.iter().any(is_inside))
+        });
         for (stage, nodes) in by_stage(model, members.collect()) {
             let name = match &declared.name {
                 Some(name) if !stage.is_empty() => path::child(name, stage),
@@ -135,8 +140,8 @@ fn take_declared_clusters(
 
 /// Groups the nodes that an operator creates by their resources. The nodes of one cluster must be consecutive in `operated`.
 fn operator_clusters(model: &Model, operated: &[NodeRef]) -> Vec<Cluster> {
-    let membership = |at: &NodeRef| model.node(*at)?.operator_member.as_deref();
-    let first_node = |at: &NodeRef| membership(at).map(|member| member.first_node);
+    let membership = |node_ref: &NodeRef| model.node(*node_ref)?.operator_member.as_deref();
+    let first_node = |node_ref: &NodeRef| membership(node_ref).map(|member| member.first_node);
 
     let mut clusters = Vec::new();
     for nodes in operated.chunk_by(|a, b| first_node(a) == first_node(b)) {
@@ -152,9 +157,9 @@ fn operator_clusters(model: &Model, operated: &[NodeRef]) -> Vec<Cluster> {
 
 /// Appends `#2`, `#3` and so on to repeated names, because cluster names must be unique in a run.
 fn make_names_unique(clusters: &mut [Cluster]) {
-    let mut seen: HashMap<String, usize> = HashMap::default();
+    let mut counts_by_name: HashMap<String, usize> = HashMap::default();
     for cluster in clusters {
-        let count = seen.entry(cluster.name.clone()).or_insert(0);
+        let count = counts_by_name.entry(cluster.name.clone()).or_insert(0);
         *count += 1;
         if *count > 1 {
             cluster.name = format!("{}#{count}", cluster.name);
@@ -178,7 +183,7 @@ fn add_reasons(cluster: &mut Cluster, model: &Model, selected: &ServerFileSelect
         return;
     }
 
-    for node in cluster.nodes.iter().filter_map(|at| model.node(*at)) {
+    for node in cluster.nodes.iter().filter_map(|node_ref| model.node(*node_ref)) {
         if let Some(reason) = selected.verdict_reasons.get(&node.anchor.file) {
             cluster.evidence.push(format!("{node} {reason}"));
         }
@@ -191,7 +196,7 @@ fn new_cluster(nodes: Vec<NodeRef>, evidence: &str) -> Cluster {
 
 /// Returns a name that the user recognises: the node's name for a single node, otherwise the path that all node names start with.
 fn default_name(model: &Model, nodes: &[NodeRef], root_name: &str) -> String {
-    let members: Vec<&Node> = nodes.iter().filter_map(|at| model.node(*at)).collect();
+    let members: Vec<&Node> = nodes.iter().filter_map(|node_ref| model.node(*node_ref)).collect();
     if let [only] = members.as_slice() {
         return only.name.clone();
     }

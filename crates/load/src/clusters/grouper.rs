@@ -1,9 +1,11 @@
 //! Merges nodes into clusters by their voters and bootstrap servers, from the smallest scope to the largest.
+//!
+//! A group of nodes is *closed* once it counts as a complete cluster, and *open* until then.
 
 use std::collections::BTreeSet;
 
 use super::members::{
-    CompleteClusterIndex, CopiedNodes, DuplicateIndex, GivenTokens, PartialCluster, QuorumViews,
+    CompleteClusterIndex, CopiedNodes, DuplicateIndex, OfferedTokens, PartialCluster, QuorumViews,
 };
 use super::quorum_view::{MatchToken, QuorumEntry};
 use super::scopes::{GroupingScope, GroupingScopes};
@@ -12,7 +14,7 @@ use kraftlint_model::{Cluster, Table};
 use kraftlint_reading::sort::DisjointSets;
 
 /// The evidence for a node that is a cluster by itself.
-pub(super) const ALONE: &str = "no other node uses the same controllers";
+pub(super) const ALONE_EVIDENCE: &str = "no other node uses the same controllers";
 
 /// Which of the things that nodes have in common connect them.
 #[derive(Clone, Copy)]
@@ -32,7 +34,7 @@ enum GroupState {
 
 /// Merges nodes into groups, which become the clusters. Each node starts as a group of its own.
 pub(super) struct NodeGrouper<'m> {
-    all: QuorumViews<'m>,
+    quorums: QuorumViews<'m>,
     /// The group of each node, identified by the group's first node, its *root*.
     roots: Table<NodeRef, NodeRef>,
     /// The nodes of each group, by its root. Only merged groups are stored.
@@ -43,16 +45,16 @@ pub(super) struct NodeGrouper<'m> {
     with_broker: HashSet<NodeRef>,
     /// Why the nodes of each group belong together, for display.
     evidence: HashMap<NodeRef, String>,
-    /// How often groups were changed.
+    /// How often groups were changed, which shows whether a pass had any effect in a scope.
     changes: usize,
 }
 
 impl<'m> NodeGrouper<'m> {
-    pub(super) fn new(all: QuorumViews<'m>) -> Self {
-        let brokers = all.nodes.iter().filter(|node| node.is_broker());
+    pub(super) fn new(quorums: QuorumViews<'m>) -> Self {
+        let brokers = quorums.nodes.iter().filter(|node| node.is_broker());
         NodeGrouper {
-            all,
-            roots: all.nodes.refs().collect(),
+            quorums,
+            roots: quorums.nodes.refs().collect(),
             members: HashMap::default(),
             closed: HashSet::default(),
             with_broker: brokers.map(|node| node.node_ref).collect(),
@@ -63,8 +65,8 @@ impl<'m> NodeGrouper<'m> {
 
     /// Groups `nodes` into clusters. Each of the two passes goes from the smallest scope to the largest.
     pub(super) fn group(&mut self, nodes: &[NodeRef]) -> Vec<Cluster> {
-        let scopes = GroupingScopes::of(self.all, nodes);
-        for pass in [NodeGrouper::close, NodeGrouper::join] {
+        let scopes = GroupingScopes::new(self.quorums, nodes);
+        for pass in [NodeGrouper::close_complete_groups, NodeGrouper::join_open_groups] {
             scopes.walk(|scope| {
                 let before = self.changes;
                 pass(self, scope);
@@ -82,7 +84,7 @@ impl<'m> NodeGrouper<'m> {
         }
         let mut clusters = Vec::new();
         for (root, nodes) in by_root {
-            let evidence = vec![self.evidence.remove(&root).unwrap_or_else(|| ALONE.into())];
+            let evidence = vec![self.evidence.remove(&root).unwrap_or_else(|| ALONE_EVIDENCE.into())];
             clusters.push(Cluster {
                 nodes,
                 evidence,
@@ -132,16 +134,18 @@ impl<'m> NodeGrouper<'m> {
     }
 
     /// First pass: finds the clusters that are complete in this scope.
-    fn close(&mut self, scope: &GroupingScope<'_>) {
+    fn close_complete_groups(&mut self, scope: &GroupingScope<'_>) {
         let (closed, open): (Vec<NodeRef>, Vec<NodeRef>) =
             scope.members.iter().partition(|node| self.is_closed(**node));
         if open.is_empty() {
             return;
         }
         let mut closed_index = None;
-        for component in components(self.all, &open, Links::Strong) {
-            let Some(members) = self.complete(&component, &closed, &mut closed_index) else { continue };
-            let voters = members.iter().map(|node| self.all.entries(*node).len()).max().unwrap_or(0);
+        for component in components(self.quorums, &open, Links::Strong) {
+            let Some(members) = self.completed_group(&component, &closed, &mut closed_index) else {
+                continue;
+            };
+            let voters = members.iter().map(|node| self.quorums.entries(*node).len()).max().unwrap_or(0);
             let evidence = match voters {
                 1 => format!("the only voter is defined in {scope}"),
                 n => format!("all {n} controllers that these nodes list are defined in {scope}"),
@@ -152,44 +156,46 @@ impl<'m> NodeGrouper<'m> {
 
     /// Returns `component` together with the closed groups that have its missing voters, if that is a complete cluster.
     /// `closed_index` is an index of the `closed` nodes, which is built on first use.
-    fn complete(
+    fn completed_group(
         &self,
         component: &BTreeSet<NodeRef>,
         closed: &[NodeRef],
         closed_index: &mut Option<CompleteClusterIndex>,
     ) -> Option<BTreeSet<NodeRef>> {
-        let given = GivenTokens::by(self.all, component);
-        let entries = component.iter().flat_map(|node| self.all.entries(*node));
+        let offered = OfferedTokens::new(self.quorums, component);
+        let entries = component.iter().flat_map(|node| self.quorums.entries(*node));
         let mut lacks_voter = false;
         let mut grown = GrowingGroup::new(component.clone());
         // A node in an incomplete cluster may belong to a group that seemed complete on its own, because that group was a majority.
         // The evidence is a shared address.
-        for entry in entries.filter(|entry| !given.answers(entry)) {
+        for entry in entries.filter(|entry| !offered.matches(entry)) {
             lacks_voter = true;
             if closed.is_empty() {
                 break;
             }
-            let index = closed_index.get_or_insert_with(|| CompleteClusterIndex::new(self.all, closed));
+            let index = closed_index.get_or_insert_with(|| CompleteClusterIndex::new(self.quorums, closed));
             let has_broker = |node: NodeRef| self.with_broker.contains(&self.root(node));
-            if let Some(voter) = index.at_address(entry).or_else(|| index.on_machine(entry, has_broker)) {
+            if let Some(voter) =
+                index.node_at_address(entry).or_else(|| index.controller_on_machine(entry, has_broker))
+            {
                 grown.absorb(self, voter);
             }
         }
         if lacks_voter && grown.members.len() == component.len() {
             return None;
         }
-        self.all.have_all_voters(&grown.members).then_some(grown.members)
+        self.quorums.have_all_voters(&grown.members).then_some(grown.members)
     }
 
     /// Second pass: joins nodes that share an entry, if that gives more voters a node or does not cause an id conflict.
-    fn join(&mut self, scope: &GroupingScope<'_>) {
+    fn join_open_groups(&mut self, scope: &GroupingScope<'_>) {
         self.join_closed_groups(scope);
 
         let open = Vec::from_iter(scope.members.iter().copied().filter(|node| !self.is_closed(*node)));
         if open.len() < 2 {
             return;
         }
-        for component in components(self.all, &open, Links::StrongAndWeak) {
+        for component in components(self.quorums, &open, Links::StrongAndWeak) {
             self.merge_open_groups(&component, scope);
         }
     }
@@ -201,11 +207,11 @@ impl<'m> NodeGrouper<'m> {
         if open.is_empty() || closed.is_empty() {
             return;
         }
-        let index = CompleteClusterIndex::new(self.all, &closed);
-        for component in components(self.all, &open, Links::Strong) {
+        let index = CompleteClusterIndex::new(self.quorums, &closed);
+        for component in components(self.quorums, &open, Links::Strong) {
             let mut grown = GrowingGroup::new(component.clone());
-            for entry in component.iter().flat_map(|node| self.all.entries(*node)) {
-                if let Some(voter) = index.at_address(entry) {
+            for entry in component.iter().flat_map(|node| self.quorums.entries(*node)) {
+                if let Some(voter) = index.node_at_address(entry) {
                     grown.absorb(self, voter);
                 }
             }
@@ -218,12 +224,12 @@ impl<'m> NodeGrouper<'m> {
     /// Merges the groups in `component` into the first one, as far as they fit.
     fn merge_open_groups(&mut self, component: &BTreeSet<NodeRef>, scope: &GroupingScope<'_>) {
         let mut roots = HashSet::default();
-        let firsts = component.iter().filter(|node| roots.insert(self.root(**node)));
-        let groups = Vec::from_iter(firsts.map(|node| self.group_of(*node)));
+        let one_node_per_group = component.iter().filter(|node| roots.insert(self.root(**node)));
+        let groups = Vec::from_iter(one_node_per_group.map(|node| self.group_of(*node)));
         let Some((first, rest)) = groups.split_first().filter(|(_, rest)| !rest.is_empty()) else { return };
 
         let mut merger = GroupMerger {
-            all: self.all,
+            quorums: self.quorums,
             component,
             has_only_single_nodes: groups.iter().all(|group| group.len() == 1),
             members: BTreeSet::new(),
@@ -251,30 +257,31 @@ fn partial_match_evidence(scope: &GroupingScope<'_>) -> String {
 }
 
 /// Returns the connected components of `nodes`.
-fn components(all: QuorumViews<'_>, nodes: &[NodeRef], links: Links) -> Vec<BTreeSet<NodeRef>> {
+fn components(quorums: QuorumViews<'_>, nodes: &[NodeRef], links: Links) -> Vec<BTreeSet<NodeRef>> {
     if let [only] = nodes {
         return vec![BTreeSet::from([*only])];
     }
-    let views = || nodes.iter().enumerate().filter_map(|(i, node)| Some((i, all.views.get(*node)?)));
+    let views = || nodes.iter().enumerate().filter_map(|(i, node)| Some((i, quorums.views.get(*node)?)));
     let mut sets = DisjointSets::new(nodes.len());
     let mut first_with_key: HashMap<u32, usize> = HashMap::default();
-    // Each token that nodes refer to, and the first node that gives it.
+    // Each token that nodes refer to, and the first node that offers it.
     let mut referenced: HashMap<MatchToken, Option<usize>> = HashMap::default();
 
     // Connect the nodes that share a key.
     for (i, view) in views() {
         let weak_keys = match links {
             Links::Strong => &[][..],
-            Links::StrongAndWeak => view.weak.as_slice(),
+            Links::StrongAndWeak => view.weak_keys.as_slice(),
         };
         for key in view.keys.iter().chain(weak_keys) {
             sets.join(i, *first_with_key.entry(*key).or_insert(i));
         }
-        referenced.extend(view.entries.iter().flat_map(QuorumEntry::joining).map(|token| (token, None)));
+        referenced
+            .extend(view.entries.iter().flat_map(QuorumEntry::joining_tokens).map(|token| (token, None)));
     }
-    // Connect the nodes that give the same referenced token.
+    // Connect the nodes that offer the same referenced token.
     for (i, view) in views() {
-        for token in &view.gives {
+        for token in &view.offered_tokens {
             if let Some(first) = referenced.get_mut(token) {
                 sets.join(i, *first.get_or_insert(i));
             }
@@ -282,7 +289,7 @@ fn components(all: QuorumViews<'_>, nodes: &[NodeRef], links: Links) -> Vec<BTre
     }
     // Connect each node with the nodes that it refers to.
     for (i, view) in views() {
-        for token in view.entries.iter().flat_map(QuorumEntry::joining) {
+        for token in view.entries.iter().flat_map(QuorumEntry::joining_tokens) {
             if let Some(Some(first)) = referenced.get(&token) {
                 sets.join(i, *first);
             }
@@ -294,7 +301,7 @@ fn components(all: QuorumViews<'_>, nodes: &[NodeRef], links: Links) -> Vec<BTre
 
 /// Merges the open groups of one component, one after the other.
 struct GroupMerger<'a> {
-    all: QuorumViews<'a>,
+    quorums: QuorumViews<'a>,
     component: &'a BTreeSet<NodeRef>,
     /// Whether each group of the component has only one node.
     has_only_single_nodes: bool,
@@ -308,33 +315,34 @@ struct GroupMerger<'a> {
 
 impl GroupMerger<'_> {
     fn add(&mut self, group: &BTreeSet<NodeRef>) {
-        self.matched.add(self.all, group);
-        self.duplicates.add(self.all, group);
+        self.matched.add(self.quorums, group);
+        self.duplicates.add(self.quorums, group);
         self.members.extend(group);
     }
 
     /// Returns `true` if `group` repeats no id, if the repeated id may be a mistake, or if the group gives more voters a node.
     fn accepts(&mut self, group: &BTreeSet<NodeRef>) -> bool {
-        let repeats_id = group.iter().filter_map(|node| self.all.id(*node)).any(|id| self.matched.has_id(id));
+        let repeats_id =
+            group.iter().filter_map(|node| self.quorums.id(*node)).any(|id| self.matched.has_id(id));
         if !repeats_id {
             return true;
         }
         if self.has_only_single_nodes && !group.iter().any(|node| self.is_variant_of_member(*node)) {
             return true;
         }
-        self.matched.gains(&PartialCluster::of(self.all, group))
+        self.matched.gains_matches_from(&PartialCluster::new(self.quorums, group))
     }
 
     /// Returns `true` if a member has the same id, roles and host as `node`, and neither is a copy that was made for another voter.
     fn is_variant_of_member(&mut self, node: NodeRef) -> bool {
-        let (all, component) = (self.all, self.component);
-        let has_hosts = |node: &NodeRef| all.views.get(*node).is_some_and(|view| !view.hosts.is_empty());
+        let (quorums, component) = (self.quorums, self.component);
+        let has_hosts = |node: &NodeRef| quorums.views.get(*node).is_some_and(|view| !view.hosts.is_empty());
         if !has_hosts(&node) {
             return false;
         }
-        for other in self.duplicates.of(all, node).filter(has_hosts) {
-            let copies = self.copies.get_or_insert_with(|| CopiedNodes::among(all, component));
-            if !copies.are_copies(all, node, other) {
+        for other in self.duplicates.duplicates_of(quorums, node).filter(has_hosts) {
+            let copies = self.copies.get_or_insert_with(|| CopiedNodes::among(quorums, component));
+            if !copies.are_copies(quorums, node, other) {
                 return true;
             }
         }
@@ -363,17 +371,17 @@ impl GrowingGroup {
         if self.members.contains(&other) || self.refused.contains(&root) {
             return;
         }
-        let all = grouper.all;
+        let quorums = grouper.quorums;
         let duplicates = self.duplicates.get_or_insert_with(|| {
             let mut duplicates = DuplicateIndex::default();
-            duplicates.add(all, &self.members);
+            duplicates.add(quorums, &self.members);
             duplicates
         });
         let group = grouper.group_of(other);
-        if group.iter().any(|node| duplicates.of(all, *node).next().is_some()) {
+        if group.iter().any(|node| duplicates.duplicates_of(quorums, *node).next().is_some()) {
             self.refused.insert(root);
         } else {
-            duplicates.add(all, &group);
+            duplicates.add(quorums, &group);
             self.members.extend(group);
         }
     }

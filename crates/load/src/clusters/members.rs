@@ -1,4 +1,6 @@
-//! Sets of nodes that are being joined: which entries they match, and which nodes are the same node twice.
+//! Indexes over sets of nodes, which answer the questions that arise while nodes are merged into clusters: which quorum entries
+//! (voters or bootstrap servers) a set matches, which complete cluster has a missing voter, and whether two nodes with one id are
+//! the same node or copies.
 
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
@@ -18,85 +20,89 @@ pub(crate) struct QuorumViews<'m> {
 }
 
 impl<'m> QuorumViews<'m> {
-    pub(crate) fn entries(self, at: NodeRef) -> &'m [QuorumEntry] {
-        self.views.get(at).map_or(&[], |view| &view.entries)
+    pub(crate) fn entries(self, node_ref: NodeRef) -> &'m [QuorumEntry] {
+        self.views.get(node_ref).map_or(&[], |view| &view.entries)
     }
 
-    pub(crate) fn gives(self, at: NodeRef) -> &'m [MatchToken] {
-        self.views.get(at).map_or(&[], |view| &view.gives)
+    pub(crate) fn offered_tokens(self, node_ref: NodeRef) -> &'m [MatchToken] {
+        self.views.get(node_ref).map_or(&[], |view| &view.offered_tokens)
     }
 
-    pub(crate) fn id(self, at: NodeRef) -> Option<i32> {
-        self.nodes.get(at).and_then(Node::id)
+    pub(crate) fn id(self, node_ref: NodeRef) -> Option<i32> {
+        self.nodes.get(node_ref).and_then(Node::id)
     }
 
     /// Returns `true` if the `members` list voters or bootstrap servers, no list has unknown parts, and each entry matches a member.
     pub(crate) fn have_all_voters(self, members: &BTreeSet<NodeRef>) -> bool {
-        let views = || members.iter().filter_map(|at| self.views.get(*at));
-        if views().any(|view| view.incomplete) || views().all(|view| view.entries.is_empty()) {
+        let views = || members.iter().filter_map(|node_ref| self.views.get(*node_ref));
+        if views().any(|view| view.has_unknown_entries) || views().all(|view| view.entries.is_empty()) {
             return false;
         }
-        let given = GivenTokens::by(self, members);
-        views().flat_map(|view| &view.entries).all(|entry| given.answers(entry))
+        let offered = OfferedTokens::new(self, members);
+        views().flat_map(|view| &view.entries).all(|entry| offered.matches(entry))
     }
 }
 
-/// The tokens that some nodes give, sorted.
-pub(crate) struct GivenTokens(Vec<MatchToken>);
+/// The tokens that some nodes offer, sorted.
+pub(crate) struct OfferedTokens(Vec<MatchToken>);
 
-impl GivenTokens {
-    pub(crate) fn by<'n>(
-        all: QuorumViews<'_>,
+impl OfferedTokens {
+    pub(crate) fn new<'n>(
+        quorums: QuorumViews<'_>,
         members: impl IntoIterator<Item = &'n NodeRef>,
-    ) -> GivenTokens {
+    ) -> OfferedTokens {
         let mut tokens = Vec::new();
-        for at in members {
-            tokens.extend_from_slice(all.gives(*at));
+        for node_ref in members {
+            tokens.extend_from_slice(quorums.offered_tokens(*node_ref));
         }
         tokens.order();
-        GivenTokens(tokens)
+        OfferedTokens(tokens)
     }
 
-    /// Returns `true` if `entry` refers to its own node, or to a node that gives one of these tokens.
-    pub(crate) fn answers(&self, entry: &QuorumEntry) -> bool {
-        entry.own || entry.accepts.iter().any(|token| self.0.binary_search(token).is_ok())
+    /// Returns `true` if `entry` refers to its own node, or to a node that offers one of these tokens.
+    pub(crate) fn matches(&self, entry: &QuorumEntry) -> bool {
+        entry.is_self || entry.accepted_tokens.iter().any(|token| self.0.binary_search(token).is_ok())
     }
 }
 
 /// Some nodes, the entries that they match, and the entries that still need a node.
 #[derive(Default)]
 pub(crate) struct PartialCluster {
-    given: HashSet<MatchToken>,
-    answered: HashSet<QuorumEntryText>,
+    offered: HashSet<MatchToken>,
+    matched: HashSet<QuorumEntryText>,
     /// The entries without a node, by each token that would match them.
-    waiting: HashMap<MatchToken, HashSet<QuorumEntryText>>,
+    unmatched: HashMap<MatchToken, HashSet<QuorumEntryText>>,
     ids: HashSet<i32>,
 }
 
 impl PartialCluster {
-    pub(crate) fn of<'n>(
-        all: QuorumViews<'_>,
+    pub(crate) fn new<'n>(
+        quorums: QuorumViews<'_>,
         members: impl IntoIterator<Item = &'n NodeRef>,
     ) -> PartialCluster {
         let mut cluster = PartialCluster::default();
-        cluster.add(all, members);
+        cluster.add(quorums, members);
         cluster
     }
 
-    pub(crate) fn add<'n>(&mut self, all: QuorumViews<'_>, members: impl IntoIterator<Item = &'n NodeRef>) {
-        for at in members {
-            self.ids.extend(all.id(*at));
-            for token in all.gives(*at) {
-                if self.given.insert(*token) {
-                    self.answered.extend(self.waiting.remove(token).into_iter().flatten());
+    pub(crate) fn add<'n>(
+        &mut self,
+        quorums: QuorumViews<'_>,
+        members: impl IntoIterator<Item = &'n NodeRef>,
+    ) {
+        for node_ref in members {
+            self.ids.extend(quorums.id(*node_ref));
+            for token in quorums.offered_tokens(*node_ref) {
+                if self.offered.insert(*token) {
+                    self.matched.extend(self.unmatched.remove(token).into_iter().flatten());
                 }
             }
-            for entry in all.entries(*at) {
-                if entry.own || entry.accepts.iter().any(|token| self.given.contains(token)) {
-                    self.answered.insert(entry.text);
+            for entry in quorums.entries(*node_ref) {
+                if entry.is_self || entry.accepted_tokens.iter().any(|token| self.offered.contains(token)) {
+                    self.matched.insert(entry.text);
                 } else {
-                    for token in &entry.accepts {
-                        self.waiting.entry(*token).or_default().insert(entry.text);
+                    for token in &entry.accepted_tokens {
+                        self.unmatched.entry(*token).or_default().insert(entry.text);
                     }
                 }
             }
@@ -108,24 +114,26 @@ impl PartialCluster {
     }
 
     /// Returns `true` if the two sets together match more entries than each does on its own.
-    pub(crate) fn gains(&mut self, other: &PartialCluster) -> bool {
-        let answered = &self.answered;
-        let is_new = |text: &QuorumEntryText| !answered.contains(text) && !other.answered.contains(text);
-        for token in &other.given {
-            if let Some(waiting) = self.waiting.get_mut(token) {
+    pub(crate) fn gains_matches_from(&mut self, other: &PartialCluster) -> bool {
+        let matched = &self.matched;
+        let is_new = |text: &QuorumEntryText| !matched.contains(text) && !other.matched.contains(text);
+        for token in &other.offered {
+            if let Some(unmatched) = self.unmatched.get_mut(token) {
                 // Entries that another token has matched in the meantime can be skipped.
-                waiting.retain(|text| !answered.contains(text));
-                if waiting.iter().any(is_new) {
+                unmatched.retain(|text| !matched.contains(text));
+                if unmatched.iter().any(is_new) {
                     return true;
                 }
             }
         }
-        let mut found = other.waiting.iter().filter(|(token, _)| self.given.contains(*token));
-        if found.any(|(_, waiting)| waiting.iter().any(is_new)) {
+        let mut matched_by_self = other.unmatched.iter().filter(|(token, _)| self.offered.contains(*token));
+        if matched_by_self.any(|(_, unmatched)| unmatched.iter().any(is_new)) {
             return true;
         }
-        let more = other.answered.iter().filter(|text| !answered.contains(*text)).count();
-        more > 0 && answered.len() + more > other.answered.len()
+
+        // Otherwise the union is only larger if each set matches an entry that the other does not.
+        let only_matched_by_other = other.matched.iter().filter(|text| !matched.contains(*text)).count();
+        only_matched_by_other > 0 && matched.len() + only_matched_by_other > other.matched.len()
     }
 }
 
@@ -133,8 +141,7 @@ impl PartialCluster {
 /// the same id and roles, and nothing shows that they have different addresses.
 #[derive(Default)]
 pub(crate) struct DuplicateIndex {
-    /// By identity and host number. The host is `None` for a node without a known host. Every node is also under [`ANY_HOST`].
-    nodes: HashMap<(Identity, Option<u32>), Vec<NodeRef>>,
+    nodes: HashMap<(Identity, HostKey), Vec<NodeRef>>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -144,37 +151,59 @@ struct Identity {
     roles: Option<(bool, bool)>,
 }
 
-const ANY_HOST: u32 = u32::MAX;
+/// The host under which a node is indexed.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+enum HostKey {
+    /// The number of a host that the node claims.
+    Known(u32),
+    /// The node claims no known host.
+    Unknown,
+    /// Every node is also indexed under this key.
+    Any,
+}
 
 impl DuplicateIndex {
-    pub(crate) fn add<'n>(&mut self, all: QuorumViews<'_>, members: impl IntoIterator<Item = &'n NodeRef>) {
+    pub(crate) fn add<'n>(
+        &mut self,
+        quorums: QuorumViews<'_>,
+        members: impl IntoIterator<Item = &'n NodeRef>,
+    ) {
         // If there are many duplicates, a few are enough.
         const MAX_DUPLICATES: usize = 4;
-        for at in members {
-            let Some((identity, hosts)) = identity(all, *at) else { continue };
-            let none = hosts.is_empty().then_some(None);
-            for host in hosts.iter().copied().map(Some).chain(none).chain([Some(ANY_HOST)]) {
-                let found = self.nodes.entry((identity, host)).or_default();
-                if found.len() < MAX_DUPLICATES {
-                    found.push(*at);
+        for node_ref in members {
+            let Some((identity, hosts)) = identity(quorums, *node_ref) else { continue };
+            let unknown = hosts.is_empty().then_some(HostKey::Unknown);
+            for host in hosts.iter().copied().map(HostKey::Known).chain(unknown).chain([HostKey::Any]) {
+                let duplicates = self.nodes.entry((identity, host)).or_default();
+                if duplicates.len() < MAX_DUPLICATES {
+                    duplicates.push(*node_ref);
                 }
             }
         }
     }
 
-    /// Returns the nodes that may be the same as the node `at`. If there are many, only some are returned.
-    pub(crate) fn of(&self, all: QuorumViews<'_>, at: NodeRef) -> impl Iterator<Item = NodeRef> {
-        let found = identity(all, at);
-        let hosts = found.map_or(&[][..], |(_, hosts)| hosts).iter().copied().map(Some);
-        let rest = if hosts.len() == 0 { Some(ANY_HOST) } else { None };
-        hosts.chain([rest]).filter_map(move |host| self.nodes.get(&(found?.0, host))).flatten().copied()
+    /// Returns the nodes that may be the same as `node_ref`. If there are many, only some are returned.
+    pub(crate) fn duplicates_of(
+        &self,
+        quorums: QuorumViews<'_>,
+        node_ref: NodeRef,
+    ) -> impl Iterator<Item = NodeRef> {
+        let identified = identity(quorums, node_ref);
+        let hosts = identified.map_or(&[][..], |(_, hosts)| hosts).iter().copied().map(HostKey::Known);
+        // A node without a known host may be on the host of any other node.
+        let fallback = if hosts.len() == 0 { HostKey::Any } else { HostKey::Unknown };
+        hosts
+            .chain([fallback])
+            .filter_map(move |host| self.nodes.get(&(identified?.0, host)))
+            .flatten()
+            .copied()
     }
 }
 
-/// The identity of a node, and the hosts that it claims.
-fn identity(all: QuorumViews<'_>, at: NodeRef) -> Option<(Identity, &[u32])> {
-    let roles = all.nodes.get(at)?.roles().map(|roles| (roles.broker, roles.controller));
-    Some((Identity { id: all.id(at)?, roles }, &all.views.get(at)?.hosts))
+/// Returns the identity of a node, and the numbers of the hosts that it claims.
+fn identity(quorums: QuorumViews<'_>, node_ref: NodeRef) -> Option<(Identity, &[u32])> {
+    let roles = quorums.nodes.get(node_ref)?.roles().map(|roles| (roles.broker, roles.controller));
+    Some((Identity { id: quorums.id(node_ref)?, roles }, &quorums.views.get(node_ref)?.hosts))
 }
 
 /// Recognises nodes with the same id whose files were copied from each other, to set up a voter that has no other node.
@@ -182,39 +211,43 @@ pub(crate) struct CopiedNodes {
     /// The ids of the nodes whose paths fit each [pattern](by_name::wildcard_patterns). If they differ, each node has its own host.
     ids_by_pattern: HashMap<String, HashSet<i32>>,
     ids: HashSet<i32>,
-    controllers: usize,
+    controller_count: usize,
 }
 
 impl CopiedNodes {
-    pub(crate) fn among(all: QuorumViews<'_>, members: &BTreeSet<NodeRef>) -> CopiedNodes {
-        let mut found =
-            CopiedNodes { ids_by_pattern: HashMap::default(), ids: HashSet::default(), controllers: 0 };
-        for node in members.iter().filter_map(|at| all.nodes.get(*at)) {
+    pub(crate) fn among(quorums: QuorumViews<'_>, members: &BTreeSet<NodeRef>) -> CopiedNodes {
+        let mut copies =
+            CopiedNodes { ids_by_pattern: HashMap::default(), ids: HashSet::default(), controller_count: 0 };
+        for node in members.iter().filter_map(|node_ref| quorums.nodes.get(*node_ref)) {
             let Some(id) = node.id() else { continue };
-            found.ids.insert(id);
-            found.controllers += usize::from(node.is_meant_as_controller());
+            copies.ids.insert(id);
+            copies.controller_count += usize::from(node.is_meant_as_controller());
 
             if node.quorum_spans_hosts() {
                 for pattern in by_name::wildcard_patterns(&node.name) {
-                    found.ids_by_pattern.entry(pattern).or_default().insert(id);
+                    copies.ids_by_pattern.entry(pattern).or_default().insert(id);
                 }
             }
         }
-        found
+        copies
     }
 
     /// Returns `true` if `a` and `b`, which have the same id, are meant to be two nodes.
-    pub(crate) fn are_copies(&self, all: QuorumViews<'_>, a: NodeRef, b: NodeRef) -> bool {
-        let voters = all.entries(a).len();
-        let (Some(a), Some(b)) = (all.nodes.get(a), all.nodes.get(b)) else { return false };
+    pub(crate) fn are_copies(&self, quorums: QuorumViews<'_>, a: NodeRef, b: NodeRef) -> bool {
+        let voter_count = quorums.entries(a).len();
+        let (Some(a), Some(b)) = (quorums.nodes.get(a), quorums.nodes.get(b)) else { return false };
 
-        let is_for_voter = match (self.controllers.cmp(&voters), self.ids.len() > 1) {
+        // The evidence that is needed depends on whether there is a controller for each voter, and on whether any ids differ.
+        // With more controllers than voters, no voter is left for a copy.
+        let is_for_voter = match (self.controller_count.cmp(&voter_count), self.ids.len() > 1) {
             (Ordering::Equal, true) => same_node::have_same_keys(a, b),
-            (Ordering::Equal, false) | (Ordering::Less, true) => side_by_side::are_copies(a, b, all.sources),
+            (Ordering::Equal, false) | (Ordering::Less, true) => {
+                side_by_side::are_copies(a, b, quorums.sources)
+            }
             (Ordering::Less, false) => {
                 a.quorum_spans_hosts()
                     && same_node::have_same_tuning(a, b)
-                    && side_by_side::are_numbered(a, b, all.sources)
+                    && side_by_side::are_numbered(a, b, quorums.sources)
             }
             (Ordering::Greater, _) => false,
         };
@@ -222,6 +255,7 @@ impl CopiedNodes {
             return true;
         }
 
+        // Otherwise, the paths must show that the files are on different hosts.
         let has_host = |pattern: String| self.ids_by_pattern.get(&pattern).is_some_and(|ids| ids.len() > 1);
         a.quorum_spans_hosts()
             && (by_name::is_same_file_on_two_hosts(&a.name, &b.name)
@@ -246,44 +280,55 @@ struct LocalControllers {
 
 impl CompleteClusterIndex {
     /// Indexes `nodes`, which must be in ascending order.
-    pub(crate) fn new(all: QuorumViews<'_>, nodes: &[NodeRef]) -> CompleteClusterIndex {
-        let mut closed =
+    pub(crate) fn new(quorums: QuorumViews<'_>, nodes: &[NodeRef]) -> CompleteClusterIndex {
+        let mut index =
             CompleteClusterIndex { addresses: HashMap::default(), controllers: HashMap::default() };
-        for at in nodes {
-            let asked = all.entries(*at).iter().filter_map(|entry| entry.outside).map(MatchToken::Address);
-            let is_controller = all.nodes.get(*at).is_some_and(Node::is_controller);
-            for token in asked.chain(all.gives(*at).iter().copied()) {
+        for node_ref in nodes {
+            let listed = quorums
+                .entries(*node_ref)
+                .iter()
+                .filter_map(|entry| entry.outside_address)
+                .map(MatchToken::Address);
+            let is_controller = quorums.nodes.get(*node_ref).is_some_and(Node::is_controller);
+            for token in listed.chain(quorums.offered_tokens(*node_ref).iter().copied()) {
                 match token {
                     MatchToken::Address(_) | MatchToken::Node(_) => {
-                        closed.addresses.entry(token).or_insert(*at);
+                        index.addresses.entry(token).or_insert(*node_ref);
                     }
                     MatchToken::Local(..) if is_controller => {
-                        closed.controllers.entry(token).or_default().nodes.push(*at);
+                        index.controllers.entry(token).or_default().nodes.push(*node_ref);
                     }
                     MatchToken::Local(..) | MatchToken::Id(_) => {}
                 }
             }
         }
-        closed
+        index
     }
 
     /// Returns the first node that the entry's name leads to, or that claims or lists the entry's outside address.
-    pub(crate) fn at_address(&self, entry: &QuorumEntry) -> Option<NodeRef> {
-        let is_exact = |token: &&MatchToken| entry.outside.is_some() || matches!(token, MatchToken::Node(_));
-        entry.accepts.iter().filter(is_exact).filter_map(|token| self.addresses.get(token)).min().copied()
+    pub(crate) fn node_at_address(&self, entry: &QuorumEntry) -> Option<NodeRef> {
+        let is_exact =
+            |token: &&MatchToken| entry.outside_address.is_some() || matches!(token, MatchToken::Node(_));
+        entry
+            .accepted_tokens
+            .iter()
+            .filter(is_exact)
+            .filter_map(|token| self.addresses.get(token))
+            .min()
+            .copied()
     }
 
     /// Returns a controller on the host of the entry's node, preferably one whose cluster has no broker yet.
-    pub(crate) fn on_machine(
+    pub(crate) fn controller_on_machine(
         &mut self,
         entry: &QuorumEntry,
         has_broker: impl Fn(NodeRef) -> bool,
     ) -> Option<NodeRef> {
         let (mut first, mut without_broker) = (None::<NodeRef>, None::<NodeRef>);
         let least = |a: Option<NodeRef>, b: Option<NodeRef>| a.into_iter().chain(b).min();
-        // Here, the id must be known to match.
+        // A controller whose id is unknown does not count as a match.
         for token in entry
-            .accepts
+            .accepted_tokens
             .iter()
             .filter(|token| !matches!(token, MatchToken::Local(_, _, HostNodeId::Unknown)))
         {
@@ -292,7 +337,7 @@ impl CompleteClusterIndex {
             };
             first = least(first, nodes.first().copied());
             // Clusters gain brokers but never lose them.
-            while nodes.get(*with_broker).is_some_and(|at| has_broker(*at)) {
+            while nodes.get(*with_broker).is_some_and(|node_ref| has_broker(*node_ref)) {
                 *with_broker += 1;
             }
             without_broker = least(without_broker, nodes.get(*with_broker).copied());

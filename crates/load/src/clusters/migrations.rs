@@ -1,4 +1,4 @@
-//! Brokers that belong to a migration from ZooKeeper, although they do not name its controllers.
+//! Finds the brokers that belong to a migration from ZooKeeper, although they do not name its controllers.
 
 use crate::shared::prelude::*;
 
@@ -14,7 +14,7 @@ struct Migration<'m> {
 ///
 /// A name without a domain may mean another ZooKeeper on each host. But if several folders of one migration share the name, so does
 /// a folder next to them.
-pub(crate) fn left_out(model: &Model) -> Vec<(NodeRef, NodeRef)> {
+pub(crate) fn unmigrated_brokers(model: &Model) -> Vec<(NodeRef, NodeRef)> {
     let mut migrations = HashMap::default();
     for node in model.nodes.iter().filter(|node| migrates(node)) {
         let Some(key) = migration_key(node) else { continue };

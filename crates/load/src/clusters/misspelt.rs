@@ -8,8 +8,8 @@ use kraftlint_model::ResolvedHost;
 
 /// Returns the service that `host` is meant to be: a controller with nearly that name, which the node's list leaves out.
 /// The list must have other entries, and all of them must resolve to nodes.
-pub(super) fn service_for<'m>(model: &'m Model, node: &Node, host: &str) -> Option<&'m str> {
-    let at = node.process.filter(|at| model.cannot_resolve(*at, host))?;
+pub(super) fn intended_service<'m>(model: &'m Model, node: &Node, host: &str) -> Option<&'m str> {
+    let container = node.process.filter(|container| model.cannot_resolve(*container, host))?;
 
     let mut listed = Vec::new();
     for other in node.quorum_addresses()?.iter().filter(|other| other.host != host) {
@@ -24,7 +24,7 @@ pub(super) fn service_for<'m>(model: &'m Model, node: &Node, host: &str) -> Opti
     }
 
     let left_out = model
-        .nodes_of(at.deployment)
+        .nodes_of(container.deployment)
         .filter(|other| other.is_controller() && !listed.contains(&other.node_ref));
     left_out.filter_map(|other| model.process_of(other)?.name.known_str()).find(|name| is_near(name, host))
 }

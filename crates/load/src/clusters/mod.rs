@@ -52,21 +52,24 @@ pub(crate) fn clusters(
     record_guessed_joins(model, &clusters, guesses.by_voter, selected);
 
     // A cluster of property files that repeats a cluster of containers gets no clients or commands, which could not tell the two apart.
-    let is_second = |cluster: &Cluster| {
+    let repeats_containers = |cluster: &Cluster| {
         let first = cluster.nodes.first().and_then(|at| model.node(*at));
         first.is_some_and(|node| selected.in_second_cluster.contains(&node.anchor.file))
             && model.may_all_be_unused(cluster)
     };
-    let (second, first): (Vec<Cluster>, Vec<Cluster>) = clusters.into_iter().partition(is_second);
-    let mut clusters = Clusters::from(first);
+    let (repeating, others): (Vec<Cluster>, Vec<Cluster>) =
+        clusters.into_iter().partition(repeats_containers);
+    let mut clusters = Clusters::from(others);
     assign_clients::assign(reader, model, &mut clusters, scripts);
-    for cluster in second {
+    for cluster in repeating {
         clusters.push(cluster);
     }
     clusters
 }
 
-/// Records the `parts` that have joined a cluster by a guess, and the files that are only assumed to be no variants.
+/// Adds a doubt to each undeclared cluster that has nodes by a guess, and sets [`Node::joined_by_guess`].
+///
+/// These nodes are the `parts` that joined because of a common voter, and those whose files were only selected to fill a missing voter.
 fn record_guessed_joins(
     model: &mut Model,
     clusters: &Clusters,
@@ -83,8 +86,8 @@ fn record_guessed_joins(
     let mut in_doubt = Vec::new();
     for cluster in clusters.iter().filter(|cluster| !cluster.is_declared && cluster.nodes.len() > 1) {
         let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at));
-        let twins = nodes.filter(|node| selected.for_missing_voters.contains(&node.anchor.file));
-        joined.extend(twins.map(|node| (node.node_ref, node.node_ref)));
+        let for_missing_voters = nodes.filter(|node| selected.for_missing_voters.contains(&node.anchor.file));
+        joined.extend(for_missing_voters.map(|node| (node.node_ref, node.node_ref)));
         if cluster.nodes.iter().any(|node| joined.contains_key(node)) {
             in_doubt.extend(cluster.nodes.iter().copied().map(DoubtTarget::Node));
         }

@@ -1,4 +1,4 @@
-//! Clusters that share a folder, and differ in the names of their files: `test-1` to `test-3` beside `prod-1` to `prod-3`.
+//! Finds clusters that share a folder, and differ in the names of their files: `test-1` to `test-3` beside `prod-1` to `prod-3`.
 //!
 //! Each such *series* is a scope of its own. Otherwise, one voter list from the wrong series would join the two.
 
@@ -12,23 +12,23 @@ pub(super) struct NumberedNodes<'m> {
     pub(super) nodes: Vec<&'m Node>,
 }
 
-/// The series that share their folder with another one.
-pub(super) fn side_by_side<'m>(all: QuorumViews<'m>, free: &[NodeRef]) -> Vec<NumberedNodes<'m>> {
+/// Returns the series that share their folder with another one, unless all of them list the same quorum.
+pub(super) fn side_by_side<'m>(quorums: QuorumViews<'m>, ungrouped: &[NodeRef]) -> Vec<NumberedNodes<'m>> {
     let mut by_name = Groups::default();
-    for node in free.iter().filter_map(|at| all.nodes.get(*at)) {
-        if all.entries(node.node_ref).iter().any(|entry| entry.outside.is_some()) {
-            // The name of a service may lack that of its file.
-            let own = node.name.rsplit(['/', ':']).next().unwrap_or_default();
+    for node in ungrouped.iter().filter_map(|at| quorums.nodes.get(*at)) {
+        if quorums.entries(node.node_ref).iter().any(|entry| entry.outside_address.is_some()) {
+            // The name of a service need not include the name of its file, so the file is a part of the key.
+            let own_name = node.name.rsplit(['/', ':']).next().unwrap_or_default();
             let folder_and_file = (
                 by_name::without_digits(path::parent(&node.name)),
-                by_name::without_digits(all.sources.name(node.anchor.file)),
+                by_name::without_digits(quorums.sources.name(node.anchor.file)),
             );
-            by_name.add((folder_and_file, by_name::without_digits(own)), node);
+            by_name.add((folder_and_file, by_name::without_digits(own_name)), node);
         }
     }
 
     let mut by_folder = Groups::default();
-    for nodes in by_name.into_values().filter(|nodes| fill_one_quorum(all, nodes)) {
+    for nodes in by_name.into_values().filter(|nodes| fill_one_quorum(quorums, nodes)) {
         let folder =
             nodes.iter().map(|node| node.folder.as_str()).reduce(path::common_folder).unwrap_or_default();
         by_folder.add(folder, NumberedNodes { folder, nodes });
@@ -41,12 +41,12 @@ pub(super) fn side_by_side<'m>(all: QuorumViews<'m>, free: &[NodeRef]) -> Vec<Nu
 }
 
 /// Returns `true` if there are several controllers, all with different ids, and one of them lists exactly that many voters.
-fn fill_one_quorum(all: QuorumViews<'_>, nodes: &[&Node]) -> bool {
+fn fill_one_quorum(quorums: QuorumViews<'_>, nodes: &[&Node]) -> bool {
     let controllers = Vec::from_iter(nodes.iter().filter(|node| node.is_meant_as_controller()));
     let ids = distinct(controllers.iter().filter_map(|node| node.id())).len();
     ids > 1
         && ids == controllers.len()
-        && controllers.iter().any(|node| all.entries(node.node_ref).len() == ids)
+        && controllers.iter().any(|node| quorums.entries(node.node_ref).len() == ids)
 }
 
 fn have_several_lists(series: &[NumberedNodes<'_>]) -> bool {

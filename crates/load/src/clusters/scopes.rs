@@ -1,4 +1,5 @@
-//! Where the nodes of a cluster are looked for: each project or file, each series of files, then each folder, from the deepest up.
+//! Lists the *scopes* in which the nodes of a cluster are looked for: each project or file, each series of numbered files, and then
+//! each folder, from the deepest up.
 
 use std::cmp::Reverse;
 use std::fmt;
@@ -8,10 +9,11 @@ use super::members::QuorumViews;
 use super::numbered_nodes;
 use super::quorum_view::MatchToken;
 use crate::shared::prelude::*;
+use kraftlint_model::DeploymentRef;
 
 /// Nodes that are looked at together.
 pub(crate) struct GroupingScope<'m> {
-    /// A folder, or a single project or file.
+    /// The folder that the scope covers, or `None` for a single project or file.
     folder: Option<&'m str>,
     /// The nodes, in ascending order.
     pub(crate) members: Vec<NodeRef>,
@@ -36,23 +38,25 @@ pub(crate) struct GroupingScopes<'m> {
     /// Each folder with its range of `nodes`, the deepest first.
     folders: Vec<(&'m str, Range<usize>)>,
     /// The deepest common folders of nodes that have something in common.
-    meeting: HashSet<&'m str>,
+    linking_folders: HashSet<&'m str>,
 }
 
 impl<'m> GroupingScopes<'m> {
-    pub(crate) fn of(all: QuorumViews<'m>, free: &[NodeRef]) -> GroupingScopes<'m> {
-        let mut units = projects_and_files(all, free);
-        for series in numbered_nodes::side_by_side(all, free) {
+    pub(crate) fn new(quorums: QuorumViews<'m>, ungrouped: &[NodeRef]) -> GroupingScopes<'m> {
+        let mut units = projects_and_files(quorums, ungrouped);
+        for series in numbered_nodes::side_by_side(quorums, ungrouped) {
             let members = series.nodes.iter().map(|node| node.node_ref).collect();
             units.push((series.folder, GroupingScope { folder: Some(series.folder), members }));
         }
 
-        let mut nodes = free.to_vec();
-        nodes.order_by(|a, b| path::compare_by_folder(folder_of(all, *a), folder_of(all, *b)).then(a.cmp(b)));
+        let mut nodes = ungrouped.to_vec();
+        nodes.order_by(|a, b| {
+            path::compare_by_folder(folder_of(quorums, *a), folder_of(quorums, *b)).then(a.cmp(b))
+        });
         GroupingScopes {
             units,
-            folders: folder_ranges(all, &nodes),
-            meeting: meeting_folders(all, &nodes),
+            folders: folder_ranges(quorums, &nodes),
+            linking_folders: linking_folders(quorums, &nodes),
             nodes,
         }
     }
@@ -68,7 +72,7 @@ impl<'m> GroupingScopes<'m> {
             }
         }
         for (folder, range) in &self.folders {
-            if !self.meeting.contains(folder) && !changed.contains(folder) {
+            if !self.linking_folders.contains(folder) && !changed.contains(folder) {
                 continue;
             }
             let mut members = self.nodes.get(range.clone()).unwrap_or_default().to_vec();
@@ -80,22 +84,30 @@ impl<'m> GroupingScopes<'m> {
     }
 }
 
-fn folder_of(all: QuorumViews<'_>, at: NodeRef) -> &str {
-    all.nodes.get(at).map_or("", |node| node.folder.as_str())
+fn folder_of(quorums: QuorumViews<'_>, node_ref: NodeRef) -> &str {
+    quorums.nodes.get(node_ref).map_or("", |node| node.folder.as_str())
+}
+
+/// Identifies the smallest scope of a node.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+enum Unit<'m> {
+    /// The path of an inventory, or the name of a node outside a container.
+    Path(&'m str),
+    Project(DeploymentRef),
 }
 
 /// Returns a scope for each project, inventory and file, with the folder of its first node.
-fn projects_and_files<'m>(all: QuorumViews<'m>, nodes: &[NodeRef]) -> Vec<(&'m str, GroupingScope<'m>)> {
+fn projects_and_files<'m>(quorums: QuorumViews<'m>, nodes: &[NodeRef]) -> Vec<(&'m str, GroupingScope<'m>)> {
     let mut units = Groups::default();
-    for node in nodes.iter().filter_map(|at| all.nodes.get(*at)) {
+    for node in nodes.iter().filter_map(|node_ref| quorums.nodes.get(*node_ref)) {
         let has_unknown_list = || node.quorum_list().is_some_and(|list| list.known_str().is_none());
         let unit = match (node.process, &node.host) {
             // Without addresses, only the inventory shows that brokers belong to a single controller.
-            (_, Some(host)) if has_unknown_list() => (None, host.inventory.as_str()),
+            (_, Some(host)) if has_unknown_list() => Unit::Path(&host.inventory),
             // Hosts that all have the id of each voter would each seem to be a whole cluster.
-            (_, Some(host)) if has_id_of_each_voter(node) => (None, host.inventory.as_str()),
-            (Some(at), _) => (Some(at.deployment), ""),
-            (None, _) => (None, node.name.as_str()),
+            (_, Some(host)) if has_id_of_each_voter(node) => Unit::Path(&host.inventory),
+            (Some(process), _) => Unit::Project(process.deployment),
+            (None, _) => Unit::Path(&node.name),
         };
         units.add(unit, node.node_ref);
     }
@@ -103,19 +115,19 @@ fn projects_and_files<'m>(all: QuorumViews<'m>, nodes: &[NodeRef]) -> Vec<(&'m s
     let mut scopes = Vec::new();
     for members in units.into_values() {
         let Some(&first) = members.first() else { continue };
-        scopes.push((folder_of(all, first), GroupingScope { folder: None, members }));
+        scopes.push((folder_of(quorums, first), GroupingScope { folder: None, members }));
     }
     scopes
 }
 
 /// Returns each folder with the range of `nodes` below it, the deepest folder first. `nodes` must be ordered by folder.
-fn folder_ranges<'m>(all: QuorumViews<'m>, nodes: &[NodeRef]) -> Vec<(&'m str, Range<usize>)> {
+fn folder_ranges<'m>(quorums: QuorumViews<'m>, nodes: &[NodeRef]) -> Vec<(&'m str, Range<usize>)> {
     let mut ranges: HashMap<&str, Range<usize>> = HashMap::default();
     let mut start = 0;
-    for in_folder in nodes.chunk_by(|a, b| folder_of(all, *a) == folder_of(all, *b)) {
+    for in_folder in nodes.chunk_by(|a, b| folder_of(quorums, *a) == folder_of(quorums, *b)) {
         let Some(&first) = in_folder.first() else { continue };
         let end = start + in_folder.len();
-        for above in path::upwards(folder_of(all, first)) {
+        for above in path::upwards(folder_of(quorums, first)) {
             ranges.entry(above).or_insert(start..end).end = end;
         }
         start = end;
@@ -126,33 +138,37 @@ fn folder_ranges<'m>(all: QuorumViews<'m>, nodes: &[NodeRef]) -> Vec<(&'m str, R
     folders
 }
 
+/// Returns `true` if every entry in the node's voter list has the node's own id, as in `1@a:9093,1@b:9093` on node 1.
 fn has_id_of_each_voter(node: &Node) -> bool {
     node.voters().is_some_and(|(_, voters)| voters.iter().all(|voter| voter.id == node.id()))
 }
 
 /// Returns the deepest common folders of nodes that share a key, or of which one may refer to the other. `nodes` must be ordered by folder.
-fn meeting_folders<'m>(all: QuorumViews<'m>, nodes: &[NodeRef]) -> HashSet<&'m str> {
-    let entries = nodes.iter().flat_map(|at| all.entries(*at));
-    let referenced: HashSet<MatchToken> = entries.flat_map(|entry| without_ids(&entry.accepts)).collect();
+fn linking_folders<'m>(quorums: QuorumViews<'m>, nodes: &[NodeRef]) -> HashSet<&'m str> {
+    let entries = nodes.iter().flat_map(|node_ref| quorums.entries(*node_ref));
+    let referenced: HashSet<MatchToken> =
+        entries.flat_map(|entry| without_ids(&entry.accepted_tokens)).collect();
 
     let (mut last_with_key, mut last_with_token) = (HashMap::default(), HashMap::default());
     let mut folders = HashSet::default();
-    for at in nodes {
-        let Some((node, view)) = all.nodes.get(*at).zip(all.views.get(*at)) else { continue };
-        let mut meet = |previous: Option<&'m Node>| {
+    for node_ref in nodes {
+        let Some((node, view)) = quorums.nodes.get(*node_ref).zip(quorums.views.get(*node_ref)) else {
+            continue;
+        };
+        let mut link_with = |previous: Option<&'m Node>| {
             if let Some(other) = previous
                 && other.node_ref != node.node_ref
             {
                 folders.insert(path::common_folder(&other.folder, &node.folder));
             }
         };
-        for key in view.keys.iter().chain(&view.weak) {
-            meet(last_with_key.insert(*key, node));
+        for key in view.keys.iter().chain(&view.weak_keys) {
+            link_with(last_with_key.insert(*key, node));
         }
-        let given = without_ids(&view.gives).filter(|token| referenced.contains(token));
-        let accepted = view.entries.iter().flat_map(|entry| without_ids(&entry.accepts));
+        let given = without_ids(&view.offered_tokens).filter(|token| referenced.contains(token));
+        let accepted = view.entries.iter().flat_map(|entry| without_ids(&entry.accepted_tokens));
         for token in given.chain(accepted) {
-            meet(last_with_token.insert(token, node));
+            link_with(last_with_token.insert(token, node));
         }
     }
     folders

@@ -50,19 +50,23 @@ fn by_alternative(
     for folder in nodes().filter_map(step_folder) {
         folders_by_step.entry(path::file_name(folder)).or_default().insert(folder);
     }
-    let divided = divided_inventories(model);
+    let shared_inventories = inventories_with_several_clusters(model);
 
     let mut sets = Groups::default();
     for node in nodes() {
+        // In an inventory with several clusters, the groups of a host tell them apart.
         let inventory = node.host.as_deref().map(|host| {
-            (without_roles(&host.inventory), divided.contains(&host.inventory).then_some(&host.groups))
+            (
+                without_roles(&host.inventory),
+                shared_inventories.contains(&host.inventory).then_some(&host.groups),
+            )
         });
         let step = step_folder(node)
             .map(path::file_name)
             .filter(|name| folders_by_step.get(name).is_some_and(|folders| folders.len() > 1));
         let variant = selected.variant_groups.get(&node.anchor.file);
         sets.add(
-            (inventory, maker(model, node), step, variant, compose_stage(model, node.node_ref)),
+            (inventory, generator(model, node), step, variant, compose_stage(model, node.node_ref)),
             node.node_ref,
         );
     }
@@ -74,8 +78,8 @@ fn step_folder(node: &Node) -> Option<&str> {
     path::upwards(&node.folder).find(|folder| by_name::is_migration_step(path::file_name(folder)))
 }
 
-/// The Helm release or overlay that produced the node's pod, or its ConfigMap if nothing else is known about the node.
-fn maker<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
+/// Returns the Helm release or overlay that produced the node's pod, or its ConfigMap if nothing else is known about the node.
+fn generator<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
     match model.deployment_of(node.process) {
         Some(deployment) => deployment.generator_name(),
         None if model.variants.generated.contains_key(&node.folder) => Some(&node.folder),
@@ -83,8 +87,7 @@ fn maker<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
     }
 }
 
-/// The path of an inventory without the folders that name a role, because the hosts in `broker/` and in `controller/` are not
-/// alternatives.
+/// Splits the path of an inventory into its names, except those of roles: the hosts in `broker/` and `controller/` are not alternatives.
 fn without_roles(inventory: &str) -> Vec<&str> {
     let is_role = |folder: &str| {
         ["broker", "controller"].contains(&folder.trim_start_matches("kafka-").trim_end_matches('s'))
@@ -92,9 +95,9 @@ fn without_roles(inventory: &str) -> Vec<&str> {
     inventory.split('/').filter(|folder| !folder.is_empty() && !is_role(folder)).collect()
 }
 
-/// The inventories that contain several clusters whose voters are unknown. The evidence is that controllers in different groups have
-/// the same id.
-fn divided_inventories(model: &Model) -> HashSet<&String> {
+/// Returns the inventories that contain several clusters whose voters are unknown. The evidence is that controllers in different
+/// groups have the same id.
+fn inventories_with_several_clusters(model: &Model) -> HashSet<&String> {
     let mut controllers: HashMap<&String, Vec<&Node>> = HashMap::default();
     for node in model.nodes.iter() {
         if let Some(host) = &node.host
@@ -114,7 +117,7 @@ fn repeat_id_across_groups(nodes: &[&Node]) -> bool {
     ids.any(|(host, id)| *groups.entry(id).or_insert(&host.groups) != &host.groups)
 }
 
-/// Whether each controller lists as many voters as there are controllers. A repeated id is then a mistake, not a second cluster.
+/// Returns `true` if each controller lists as many voters as there are controllers. A repeated id is then a mistake, not a second cluster.
 fn fill_one_quorum(controllers: &[&Node]) -> bool {
     let entries = |node: &Node| Some(list::non_empty_elements(node.quorum_list()?.slice()).count());
     controllers.iter().all(|node| entries(node) == Some(controllers.len()))

@@ -28,6 +28,7 @@ enum Distance {
     Folders(usize),
 }
 
+/// Returns the places of a node, from the nearest to the farthest: its file, its folder, and the patterns that match similar folders.
 fn places(node: &Node, sources: &Sources) -> Vec<Place> {
     let file = sources.name(node.anchor.file);
     let variant = by_name::variant_words(file);
@@ -55,37 +56,41 @@ pub(super) fn are_copies(a: &Node, b: &Node, sources: &Sources) -> bool {
 
 /// Joins the loose nodes to the nodes next to them. Returns the loose nodes of the clusters that have grown.
 pub(super) fn join(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources) -> Vec<NodeRef> {
-    if clusters.len() < 2 || !clusters.iter().flat_map(|cluster| written_nodes(model, cluster)).any(is_loose)
+    if clusters.len() < 2
+        || !clusters.iter().flat_map(|cluster| hand_written_nodes(model, cluster)).any(is_loose)
     {
         return Vec::new();
     }
 
     let mut by_place: BTreeMap<Place, BTreeSet<usize>> = BTreeMap::new();
-    for (at, cluster) in clusters.iter().enumerate() {
-        for place in written_nodes(model, cluster).flat_map(|node| places(node, sources)) {
-            by_place.entry(place).or_default().insert(at);
+    for (position, cluster) in clusters.iter().enumerate() {
+        for place in hand_written_nodes(model, cluster).flat_map(|node| places(node, sources)) {
+            by_place.entry(place).or_default().insert(position);
         }
     }
 
     let mut joined = Vec::new();
-    for (place, near) in by_place.iter().filter(|(_, near)| near.len() > 1) {
-        let Some(Merge { home, loose }) = plan_merge(clusters, near, place.distance, model, sources) else {
+    for (place, positions) in by_place.iter().filter(|(_, positions)| positions.len() > 1) {
+        let Some(Merge { home, loose }) = plan_merge(clusters, positions, place.distance, model, sources)
+        else {
             continue;
         };
-        for at in loose {
-            let Ok([from, to]) = clusters.get_disjoint_mut([at, home]) else { continue };
+        for position in loose {
+            let Ok([from, to]) = clusters.get_disjoint_mut([position, home]) else { continue };
             to.nodes.append(&mut from.nodes);
         }
 
         let Some(cluster) = clusters.get_mut(home) else { continue };
         cluster.nodes.order();
-        if written_nodes(model, cluster).all(is_loose) {
+        if hand_written_nodes(model, cluster).all(is_loose) {
             cluster.evidence.clear();
         }
         cluster.evidence.push(
             "nodes that list no controllers are assumed to belong with the nodes next to them".to_owned(),
         );
-        joined.extend(written_nodes(model, cluster).filter(|node| is_loose(node)).map(|node| node.node_ref));
+        joined.extend(
+            hand_written_nodes(model, cluster).filter(|node| is_loose(node)).map(|node| node.node_ref),
+        );
     }
 
     clusters.retain(|cluster| !cluster.nodes.is_empty());
@@ -93,9 +98,9 @@ pub(super) fn join(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources
 }
 
 /// Returns the nodes of `cluster` that somebody has written down one by one: no pods, hosts of inventories or nodes in CI workflows.
-fn written_nodes<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m Node> {
-    let all = cluster.nodes.iter().filter_map(|at| model.node(*at));
-    all.filter(|node| node.host.is_none() && !model.is_pod(node) && !model.is_in_workflow(node))
+fn hand_written_nodes<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m Node> {
+    let members = cluster.nodes.iter().filter_map(|node| model.node(*node));
+    members.filter(|node| node.host.is_none() && !model.is_pod(node) && !model.is_in_workflow(node))
 }
 
 /// Returns `true` if the node names neither controllers nor ZooKeeper, but has a known id, or a `cluster.id` and no id setting.
@@ -112,24 +117,24 @@ struct Merge {
     loose: Vec<usize>,
 }
 
-/// Decides which of the clusters at the positions `near` become one. Loose nodes join the only cluster with a quorum if they fit it,
+/// Decides which of the clusters at `positions` become one. Loose nodes join the only cluster with a quorum if they fit it,
 /// and otherwise each other.
 fn plan_merge(
     clusters: &[Cluster],
-    near: &BTreeSet<usize>,
+    positions: &BTreeSet<usize>,
     distance: Distance,
     model: &Model,
     sources: &Sources,
 ) -> Option<Merge> {
     let (mut loose, mut with_quorum) = (Vec::new(), Vec::new());
-    for at in near {
-        let cluster = clusters.get(*at)?;
-        let Some(first) = written_nodes(model, cluster).next() else { continue };
+    for position in positions {
+        let cluster = clusters.get(*position)?;
+        let Some(first) = hand_written_nodes(model, cluster).next() else { continue };
 
-        if let Some(node) = written_nodes(model, cluster).find(|node| !is_loose(node)) {
-            with_quorum.push((*at, node));
+        if let Some(node) = hand_written_nodes(model, cluster).find(|node| !is_loose(node)) {
+            with_quorum.push((*position, node));
         } else if cluster.nodes.len() == 1 || is_in_host_folder(first, distance) {
-            loose.push((*at, first));
+            loose.push((*position, first));
         }
     }
 
@@ -146,20 +151,20 @@ fn plan_merge(
     let mut others = loose.iter().skip(1).map(|(_, node)| *node);
     let is_near = distance <= Distance::OneFolder || loose.len() > 2;
     let are_several =
-        distance == Distance::OneFile || others.any(|node| are_two(first, node, is_near, sources));
-    are_several.then(|| Merge { home, loose: loose.into_iter().map(|(at, _)| at).collect() })
+        distance == Distance::OneFile || others.any(|node| are_distinct_nodes(first, node, is_near, sources));
+    are_several.then(|| Merge { home, loose: loose.into_iter().map(|(position, _)| position).collect() })
 }
 
 /// Returns the positions of the `loose` clusters whose first node fits `cluster`, in which `member` is the first node with a quorum.
 fn fitting_clusters(model: &Model, cluster: &Cluster, member: &Node, loose: &[(usize, &Node)]) -> Vec<usize> {
     // A broker resembles another broker, even if a controller comes first in the cluster.
-    let broker = written_nodes(model, cluster).find(|node| !is_loose(node) && node.is_broker());
-    let controller = written_nodes(model, cluster).find(|node| !is_loose(node) && node.is_controller());
+    let broker = hand_written_nodes(model, cluster).find(|node| !is_loose(node) && node.is_broker());
+    let controller = hand_written_nodes(model, cluster).find(|node| !is_loose(node) && node.is_controller());
     let members = [Some(member), broker, controller];
 
     let mut fitting = Vec::new();
     for (position, node) in loose {
-        if members.iter().flatten().any(|member| fits(model, cluster, member, node)) {
+        if members.iter().flatten().any(|member| may_belong_to_cluster(model, cluster, member, node)) {
             fitting.push(*position);
         }
     }
@@ -170,7 +175,7 @@ fn fitting_clusters(model: &Model, cluster: &Cluster, member: &Node, loose: &[(u
 ///
 /// The same project and cluster id are enough. Otherwise, a cluster that lacks a voter has room for any similar node, while a complete
 /// one only takes a broker that can run next to the member.
-fn fits(model: &Model, cluster: &Cluster, member: &Node, node: &Node) -> bool {
+fn may_belong_to_cluster(model: &Model, cluster: &Cluster, member: &Node, node: &Node) -> bool {
     if has_same_project_and_cluster_id(member, node) && member.id() != node.id() {
         return model.run_together(member, node);
     }
@@ -189,7 +194,9 @@ fn has_same_project_and_cluster_id(a: &Node, b: &Node) -> bool {
 }
 
 /// Returns `true` if `a` and `b` are two nodes. With the same id, they may also be one node in two setups.
-fn are_two(a: &Node, b: &Node, is_near: bool, sources: &Sources) -> bool {
+///
+/// Similar settings only count as evidence if `is_near`: the nodes share a folder, or there are more than two of their kind.
+fn are_distinct_nodes(a: &Node, b: &Node, is_near: bool, sources: &Sources) -> bool {
     if a.id() != b.id() || are_numbered(a, b, sources) {
         return true;
     }
@@ -208,6 +215,7 @@ fn is_in_host_folder(node: &Node, distance: Distance) -> bool {
         .is_some_and(|folder| by_name::is_host_name(path::file_name(folder)))
 }
 
+/// Returns `true` if the files or names of two nodes only differ in a number, as `broker1` and `broker2` do.
 pub(super) fn are_numbered(a: &Node, b: &Node, sources: &Sources) -> bool {
     by_name::differ_in_number(sources.name(a.anchor.file), sources.name(b.anchor.file))
         || NodeNameParts::of_path(&a.name).is_sibling_of(&NodeNameParts::of_path(&b.name))

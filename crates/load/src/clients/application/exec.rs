@@ -58,9 +58,9 @@ fn invocation(
     mut call: BrokerToolCall,
 ) -> ToolInvocation {
     let is_in_node = model.node_of(process_ref).is_some();
-    let asks_own_node = is_in_node && has_only_loopback_addresses(&call.servers);
+    let connects_to_own_node = is_in_node && has_only_loopback_addresses(&call.servers);
     // A call to the container's own node is checked separately, like a health check.
-    if asks_own_node {
+    if connects_to_own_node {
         call.follows_advertised_addresses = false;
     }
 
@@ -69,7 +69,7 @@ fn invocation(
         name: is_in_node.then(|| format!("a tool in {target}")),
         call,
         settings: None,
-        connects_to_own_node: asks_own_node,
+        connects_to_own_node,
     }
 }
 

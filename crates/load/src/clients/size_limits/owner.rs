@@ -1,7 +1,9 @@
 //! Infers whether a size limit belongs to a producer, to a topic or broker, or to something else.
 //!
-//! The nearest telling word decides: first in the limit's name, then in its statement, then in the headings above it. If no word tells,
-//! the other settings around the limit decide. The word lists in this file are separated by spaces.
+//! The nearest word that suggests an owner decides: first in the limit's name, then in its statement, then in the headings
+//! above it. Without such a word, the other settings around the limit decide.
+//!
+//! A *shared stem* is a name such as `message.max.bytes`, which both producers and brokers have. The word lists are separated by spaces.
 
 use super::clues::{KAFKA_WORDS, OwnerClues};
 use super::outline::FileOutline;
@@ -124,7 +126,7 @@ impl WordContext {
         WordContext { levels, mentions_kafka, pipeline_owner }
     }
 
-    /// Returns the owner that the nearest telling level suggests.
+    /// Returns the owner from the nearest level that suggests one.
     fn owner(&self, name: &LimitName) -> Option<LimitOwner> {
         if self.pipeline_owner.is_some() {
             return self.pipeline_owner;

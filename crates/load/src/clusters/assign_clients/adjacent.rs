@@ -1,4 +1,4 @@
-//! Files of clients and topics that name no cluster. They are assumed to be for the only cluster next to them.
+//! Assigns the files of clients and topics that name no cluster. They are assumed to be for the only cluster next to them.
 
 use super::by_folder::{ClustersByFolder, single_cluster};
 use super::declared::DeclaredClusters;
@@ -8,6 +8,7 @@ use crate::shared::prelude::*;
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim};
 use kraftlint_model::{ClientKind, ClusterRef, Clusters, TopicFile};
 
+/// Assigns files to the only cluster next to them, and remembers for which files that is an assumption.
 pub(super) struct AdjacentClusters<'m> {
     pub(super) sources: &'m Sources,
     pub(super) clusters: &'m Clusters,
@@ -38,9 +39,11 @@ impl AdjacentClusters<'_> {
             }
 
             let name = path::file_name(self.sources.name(file));
+            // A file that a tool uses with servers that match no cluster is not meant for the nearest cluster.
             if cluster.is_none() && !tool_files.contains(&(name, None)) {
                 *cluster = self.only_cluster(&client.folder, client.profile.as_deref());
             }
+            // A tool that uses the file with this very cluster proves the match.
             if cluster.is_some() && !tool_files.contains(&(name, *cluster)) {
                 self.assumed.insert(file);
             }
@@ -57,10 +60,10 @@ impl AdjacentClusters<'_> {
     /// Groups the topic files by cluster. A file that is declared for a cluster without nodes is dropped.
     pub(super) fn place_topics(
         &mut self,
-        all: Vec<TopicFile>,
+        topic_files: Vec<TopicFile>,
     ) -> HashMap<Option<ClusterRef>, Vec<TopicFile>> {
         let mut placed: HashMap<_, Vec<_>> = HashMap::default();
-        for topic in all {
+        for topic in topic_files {
             let mut cluster = self.declared.cluster(topic.file);
             if !self.declared.covers(topic.file) {
                 cluster = self.only_cluster(path::parent(self.sources.name(topic.file)), None);
@@ -73,6 +76,7 @@ impl AdjacentClusters<'_> {
         placed
     }
 
+    /// Returns `true` if the client is a settings file in its own folder, as opposed to a container or a command in a script.
     fn has_own_file(&self, client: &Client) -> bool {
         client.process.is_none()
             && !self.by_folder.model.is_run_by_script(client)
@@ -85,7 +89,8 @@ impl AdjacentClusters<'_> {
         if client.kind == ClientKind::Service || client.settings.get("max.request.size").is_none() {
             return false;
         }
-        let Some(around) = self.by_folder.around(&client.folder).filter(|all| all.clusters.len() == 1) else {
+        let Some(around) = self.by_folder.around(&client.folder).filter(|around| around.clusters.len() == 1)
+        else {
             return false;
         };
 
@@ -98,18 +103,19 @@ impl AdjacentClusters<'_> {
         })
     }
 
+    /// Returns the only cluster around `folder`, unless it is far away or seems to be for another module, stage or profile.
     fn only_cluster(&mut self, folder: &str, profile: Option<&str>) -> Option<ClusterRef> {
         let only = single_cluster(&self.by_folder.around(folder)?.clusters)?;
         let cluster = self.clusters.get(only)?;
         let node = self.by_folder.model.node(*cluster.nodes.first()?)?;
 
         let is_apart = is_far(folder, &node.folder)
-            || self.unproven.is_one(cluster, folder, profile, std::iter::empty());
+            || self.unproven.is_guess(cluster, folder, profile, std::iter::empty());
         (!is_apart).then_some(only)
     }
 }
 
-/// The assumption that `file` belongs to the nearest cluster. Only a run with several clusters gets the advice to assign it to another.
+/// Returns the assumption that `file` belongs to the nearest cluster. With several clusters, it advises how to assign another.
 pub(crate) fn doubt(file: &str, clusters: &Clusters) -> Doubt {
     let mut text = format!("kraftlint assumes that {} is used with this cluster.", path::file_name(file));
     if clusters.iter().filter(|cluster| !cluster.nodes.is_empty()).count() > 1 {

@@ -136,14 +136,14 @@ fn cross_cluster_settings(
     stages: &SiblingStages<'_>,
     client_clusters: &[Option<ClusterRef>],
 ) -> Vec<CrossClusterSetting> {
-    let mut found = Vec::new();
-    for (position, (client, own)) in model.clients.iter().zip(client_clusters).enumerate() {
-        let Some(own) = *own else { continue };
+    let mut settings = Vec::new();
+    for (position, (client, own_cluster)) in model.clients.iter().zip(client_clusters).enumerate() {
+        let Some(own_cluster) = *own_cluster else { continue };
         if client.bootstrap.len() < 2 {
             continue;
         }
         for (setting, (_, servers)) in client.bootstrap.iter().enumerate() {
-            let other = finder.other_cluster(client, servers, own);
+            let other = finder.other_cluster(client, servers, own_cluster);
             let item = AssignedItem {
                 process: client.process,
                 file: client.anchor.file,
@@ -151,13 +151,14 @@ fn cross_cluster_settings(
                 servers: Some(servers),
             };
             let setting = BootstrapRef { client: position, setting };
-            let in_stages = stages.of_item(Some(own), &item).into_iter().zip(stages.of_item(other, &item));
+            let in_stages =
+                stages.of_item(Some(own_cluster), &item).into_iter().zip(stages.of_item(other, &item));
             for (client_cluster, named_cluster) in in_stages {
-                found.push(CrossClusterSetting { setting, client_cluster, named_cluster });
+                settings.push(CrossClusterSetting { setting, client_cluster, named_cluster });
             }
         }
     }
-    found
+    settings
 }
 
 /// Returns a cluster without nodes for the clients that match no cluster, if there are any.
@@ -177,9 +178,9 @@ fn cluster_of_unmatched_clients(client_clusters: &[Vec<ClusterRef>]) -> Option<C
 
 /// Adds the position of each item to the `list` of each of its clusters.
 fn add_items(items: ClustersByItem, clusters: &mut Clusters, list: fn(&mut Cluster) -> &mut Vec<usize>) {
-    for (position, of_item) in items.into_iter().enumerate() {
-        for at in of_item {
-            if let Some(cluster) = clusters.get_mut(at) {
+    for (position, item_clusters) in items.into_iter().enumerate() {
+        for cluster_ref in item_clusters {
+            if let Some(cluster) = clusters.get_mut(cluster_ref) {
                 list(cluster).push(position);
             }
         }

@@ -76,13 +76,13 @@ impl<'m> ClustersByFolder<'m> {
         let around = self.around(folder)?;
         match single_cluster(&around.clusters) {
             Some(only) => any_leads_to_brokers(self.model, &around.brokers, from, servers).then_some(only),
-            None if from.is_none() => self.on_this_machine(&around.nodes, servers),
+            None if from.is_none() => self.cluster_on_localhost(&around.nodes, servers),
             None => None,
         }
     }
 
     /// Returns the cluster of the only node that has the port of the first server on `localhost`. Pods have no ports there.
-    fn on_this_machine<'t>(
+    fn cluster_on_localhost<'t>(
         &self,
         nodes: &[NodeRef],
         servers: impl Iterator<Item = &'t Text>,
@@ -97,13 +97,14 @@ impl<'m> ClustersByFolder<'m> {
             !self.model.is_pod(node)
                 && !matches!(self.model.host_port_target(node, port), HostPortTarget::Unpublished)
         };
-        let mut found = Vec::from_iter(nodes.iter().filter_map(|at| self.model.node(*at)).filter(may_answer));
+        let mut listening =
+            Vec::from_iter(nodes.iter().filter_map(|at| self.model.node(*at)).filter(may_answer));
         // Nodes on other machines may have the same port, so they are dropped if a node advertises `localhost`.
-        if found.iter().any(|node| advertises_localhost(node, port)) {
-            found.retain(|node| advertises_localhost(node, port) || !has_own_machine(node));
+        if listening.iter().any(|node| advertises_localhost(node, port)) {
+            listening.retain(|node| advertises_localhost(node, port) || !has_own_machine(node));
         }
 
-        let [only] = found.as_slice() else { return None };
+        let [only] = listening.as_slice() else { return None };
         if !self.model.is_reachable_on_host_port(only, port) {
             return None;
         }
@@ -116,7 +117,8 @@ impl<'m> ClustersByFolder<'m> {
         if let Some(in_project) = from.and_then(|at| self.by_project.get(&at.deployment)) {
             return single_cluster(in_project);
         }
-        let top = if is_in_closed_project(self.model, from) { folder } else { application_root(folder) };
+        let top =
+            if is_in_compose_like_project(self.model, from) { folder } else { application_root(folder) };
         let mut folders = path::upwards(folder).take_while(|above| above.len() >= top.len());
         single_cluster(&folders.find_map(|above| self.by_folder.get(above))?.clusters)
     }
@@ -130,15 +132,16 @@ pub(super) fn push_unless_last<T: PartialEq>(list: &mut Vec<T>, item: T) {
 }
 
 /// Returns `true` for a container that is started together with its project, as in Compose, and is not a pod.
-fn is_in_closed_project(model: &Model, process: Option<ProcessRef>) -> bool {
+fn is_in_compose_like_project(model: &Model, process: Option<ProcessRef>) -> bool {
     let deployment = process.and_then(|at| model.deployment_of(at));
     deployment
         .is_some_and(|deployment| !deployment.platform.starts_one_by_one() && !deployment.is_kubernetes())
 }
 
 pub(crate) fn advertises_localhost(node: &Node, port: u16) -> bool {
-    let mut advertised = node.advertised_listeners().into_iter().map(|one| one.listener);
-    advertised.any(|one| one.port() == Some(port) && one.host().is_some_and(address::is_loopback))
+    let mut advertised = node.advertised_listeners().into_iter().map(|advertised| advertised.listener);
+    advertised
+        .any(|listener| listener.port() == Some(port) && listener.host().is_some_and(address::is_loopback))
 }
 
 /// Returns `true` if the node's files place it on a particular host, and not just in a container with a name.
@@ -148,7 +151,7 @@ pub(crate) fn has_own_machine(node: &Node) -> bool {
         .quorum_addresses()
         .into_iter()
         .flatten()
-        .any(|one| !address::stays_on_machine(&one.host) && is_of_machine(&one.host));
+        .any(|voter| !address::stays_on_machine(&voter.host) && is_of_machine(&voter.host));
     node.host.is_some() || has_remote_voters || node.machine_address().is_some_and(is_of_machine)
 }
 
@@ -172,6 +175,7 @@ fn any_leads_to_brokers<'t>(
     })
 }
 
+/// Returns `true` if `host:port` leads to one of the `brokers`, as seen from the container `from`, or else from outside all containers.
 fn leads_to_brokers(
     model: &Model,
     brokers: &[&Node],
@@ -187,7 +191,7 @@ fn leads_to_brokers(
         }
         // `localhost`, or an IP address that no node has, may be the machine on which the only broker publishes its port.
         if is_loopback || (claimed.is_empty() && address::is_ip(host)) {
-            return !is_in_closed_project(model, from) && model.is_reachable_on_host_port(only, port);
+            return !is_in_compose_like_project(model, from) && model.is_reachable_on_host_port(only, port);
         }
     }
     if from.is_none() {

@@ -1,4 +1,4 @@
-//! The cluster that `--one-cluster` or `[[cluster]]` gives to the file of a client or a topic.
+//! Finds the cluster that `--one-cluster` or `[[cluster]]` gives to the file of a client or a topic.
 //!
 //! `--one-cluster` applies to all clients except those of a hosted service. A `[[cluster]]` applies to the clients in its `paths`,
 //! unless their address names another cluster.
@@ -6,49 +6,61 @@
 use crate::shared::prelude::*;
 use kraftlint_model::{ClusterRef, Clusters};
 
+/// The clusters that the user has declared, by the paths that they apply to.
 pub(crate) struct DeclaredClusters<'r> {
     sources: &'r Sources,
     /// The cluster of `--one-cluster`.
-    only: Option<ClusterRef>,
+    one_cluster: Option<ClusterRef>,
     /// Each path of a `[[cluster]]`, with its cluster. The cluster is `None` if none of its nodes are in the files.
     paths: Vec<(&'r str, Option<ClusterRef>)>,
 }
 
 impl<'r> DeclaredClusters<'r> {
     pub(crate) fn new(reader: &'r Reader<'_>, model: &Model, clusters: &Clusters) -> DeclaredClusters<'r> {
-        let (sources, groups) = (&reader.sources, reader.options.clusters);
+        let (sources, sections) = (&reader.sources, reader.options.clusters);
         let mut declared = clusters.entries().filter(|(_, cluster)| cluster.is_declared);
         if reader.options.one_cluster {
-            return DeclaredClusters { sources, only: declared.next().map(|(at, _)| at), paths: Vec::new() };
+            return DeclaredClusters {
+                sources,
+                one_cluster: declared.next().map(|(cluster_ref, _)| cluster_ref),
+                paths: Vec::new(),
+            };
         }
 
-        let mut of_group = HashMap::default();
-        for (at, cluster) in declared {
+        let mut clusters_by_section = HashMap::default();
+        for (cluster_ref, cluster) in declared {
             let Some(node) = cluster.nodes.first().and_then(|node| model.node(*node)) else { continue };
-            let has_node =
-                |own: &String| node.files.iter().any(|file| path::is_below(sources.name(*file), own));
-            of_group.insert(groups.iter().position(|group| group.paths.iter().any(has_node)), at);
+            let has_node = |declared_path: &String| {
+                node.files.iter().any(|file| path::is_below(sources.name(*file), declared_path))
+            };
+            clusters_by_section
+                .insert(sections.iter().position(|section| section.paths.iter().any(has_node)), cluster_ref);
         }
 
         let mut paths = Vec::new();
-        for (number, group) in groups.iter().enumerate() {
-            let cluster = of_group.get(&Some(number)).copied();
-            paths.extend(group.paths.iter().map(|own| (own.as_str(), cluster)));
+        for (number, section) in sections.iter().enumerate() {
+            let cluster = clusters_by_section.get(&Some(number)).copied();
+            paths.extend(section.paths.iter().map(|declared_path| (declared_path.as_str(), cluster)));
         }
-        DeclaredClusters { sources, only: None, paths }
+        DeclaredClusters { sources, one_cluster: None, paths }
     }
 
     /// Returns `true` if the user has declared a cluster for `file`, even one without nodes in the files.
     pub(crate) fn covers(&self, file: FileId) -> bool {
-        self.only.is_some() || self.longest_path(file).is_some()
+        self.one_cluster.is_some() || self.longest_path(file).is_some()
     }
 
+    /// Returns the cluster that is declared for `file`, unless that cluster has no nodes in the files.
     pub(crate) fn cluster(&self, file: FileId) -> Option<ClusterRef> {
-        self.only.or_else(|| self.longest_path(file).and_then(|(_, cluster)| *cluster))
+        self.one_cluster.or_else(|| self.longest_path(file).and_then(|(_, cluster)| *cluster))
     }
 
+    /// Returns the most specific declared path that contains `file`, or the template that `file` was rendered from.
     fn longest_path(&self, file: FileId) -> Option<&(&'r str, Option<ClusterRef>)> {
         let name = self.sources.name(self.sources.template_of(file));
-        self.paths.iter().filter(|(own, _)| path::is_below(name, own)).max_by_key(|(own, _)| own.len())
+        self.paths
+            .iter()
+            .filter(|(declared_path, _)| path::is_below(name, declared_path))
+            .max_by_key(|(declared_path, _)| declared_path.len())
     }
 }

@@ -1,4 +1,4 @@
-//! The default in `--bootstrap-server "${BOOTSTRAP:-kafka-1:9092}"`, which is a guess at the cluster of a script.
+//! Reads the default in `--bootstrap-server "${BOOTSTRAP:-kafka-1:9092}"`, and words the doubts about a cluster that is guessed from it.
 
 use crate::clusters::group_nodes;
 use crate::shared::prelude::*;

@@ -144,6 +144,7 @@ impl<'m> ClusterFinder<'m> {
         if let Some(node) = topic.owner {
             return *self.cluster_of.get(node)?;
         }
+        // A command in a pipeline with a test broker is for that broker, and is not compared with any cluster.
         if topic.process.is_none() && !topic.is_remote && self.test_pipelines.contains(&topic.span.file) {
             return None;
         }
@@ -220,7 +221,7 @@ impl<'m> ClusterFinder<'m> {
             return self.can_reach(from, cluster);
         }
         let Some(cluster) = self.clusters.get(cluster) else { return true };
-        !self.unproven.is_one(cluster, folder, profile, servers)
+        !self.unproven.is_guess(cluster, folder, profile, servers)
     }
 
     /// Returns `false` if `from` is a pod and the cluster has a Docker container, or the other way round.

@@ -1,4 +1,4 @@
-//! Which node or cluster a `kafka-storage format` in a script is for.
+//! Finds out which node or cluster a `kafka-storage format` in a script is for.
 
 use super::by_folder::{ClustersByFolder, NodesBelowFolder, push_unless_last};
 use crate::shared::prelude::*;
@@ -19,21 +19,21 @@ impl FormatTarget {
     pub(super) fn record(self, format: &FormatCall, model: &mut Model, clusters: &mut Clusters) {
         let id = command_kinds::cluster_id(format);
         match self {
-            FormatTarget::Node(at) => {
-                let Some(node) = model.nodes.get_mut(at) else { return };
+            FormatTarget::Node(node_ref) => {
+                let Some(node) = model.nodes.get_mut(node_ref) else { return };
                 // A node that mounts the script has the command already.
                 if node.format_calls.iter().all(|own| own.span != format.span) {
                     node.cluster_ids.extend(id);
                     node.format_calls.push(format.clone());
                 }
             }
-            FormatTarget::Cluster(at) => {
-                let Some(cluster) = clusters.get_mut(at) else { return };
+            FormatTarget::Cluster(cluster_ref) => {
+                let Some(cluster) = clusters.get_mut(cluster_ref) else { return };
                 cluster.ids.extend(id);
                 cluster.formats.push(format.clone());
             }
-            FormatTarget::AmbiguousCluster(at) => {
-                let Some(cluster) = clusters.get_mut(at) else { return };
+            FormatTarget::AmbiguousCluster(cluster_ref) => {
+                let Some(cluster) = clusters.get_mut(cluster_ref) else { return };
                 cluster.formats.push(format.clone());
             }
         }
@@ -45,13 +45,13 @@ pub(super) struct FormatTargetFinder<'m, 'p> {
     model: &'m Model,
     clusters: &'p Clusters,
     cluster_of: &'p Table<NodeRef, Option<ClusterRef>>,
-    near: &'p ClustersByFolder<'m>,
+    clusters_by_folder: &'p ClustersByFolder<'m>,
     /// Nodes outside containers, by file.
-    files: HashMap<&'m str, Vec<NodeRef>>,
+    nodes_by_file: HashMap<&'m str, Vec<NodeRef>>,
     /// Nodes by the end of their files' paths that distinguishes one host from another.
-    tails: HashMap<&'m str, Vec<NodeRef>>,
+    nodes_by_path_tail: HashMap<&'m str, Vec<NodeRef>>,
     /// Nodes by the name of each folder in their path, in lower case.
-    folders: HashMap<String, Vec<NodeRef>>,
+    nodes_by_folder_name: HashMap<String, Vec<NodeRef>>,
     /// The mounts of `docker run`, by container name.
     volumes: HashMap<&'p str, Vec<&'p Text>>,
 }
@@ -63,16 +63,16 @@ impl<'m, 'p> FormatTargetFinder<'m, 'p> {
         sources: &'m Sources,
         scripts: &'p [LocatedScript],
         cluster_of: &'p Table<NodeRef, Option<ClusterRef>>,
-        near: &'p ClustersByFolder<'m>,
+        clusters_by_folder: &'p ClustersByFolder<'m>,
     ) -> FormatTargetFinder<'m, 'p> {
         let mut finder = FormatTargetFinder {
             model,
             clusters,
             cluster_of,
-            near,
-            files: HashMap::default(),
-            tails: HashMap::default(),
-            folders: HashMap::default(),
+            clusters_by_folder,
+            nodes_by_file: HashMap::default(),
+            nodes_by_path_tail: HashMap::default(),
+            nodes_by_folder_name: HashMap::default(),
             volumes: HashMap::default(),
         };
         if scripts.iter().all(|file| file.script.formats.is_empty()) {
@@ -92,29 +92,29 @@ impl<'m, 'p> FormatTargetFinder<'m, 'p> {
     fn add_node(&mut self, node: &Node, sources: &'m Sources) {
         for file in node.files.iter().map(|file| sources.name(*file)) {
             if node.process.is_none() {
-                push_unless_last(self.files.entry(file).or_default(), node.node_ref);
+                push_unless_last(self.nodes_by_file.entry(file).or_default(), node.node_ref);
             }
             if let Some(tail) = distinctive_tail(file) {
-                push_unless_last(self.tails.entry(tail).or_default(), node.node_ref);
+                push_unless_last(self.nodes_by_path_tail.entry(tail).or_default(), node.node_ref);
             }
         }
         for name in node.folder.to_lowercase().split('/') {
-            push_unless_last(self.folders.entry(name.to_owned()).or_default(), node.node_ref);
+            push_unless_last(self.nodes_by_folder_name.entry(name.to_owned()).or_default(), node.node_ref);
         }
     }
 
     /// Returns each format command of the `scripts`, once for each of its targets.
     pub(super) fn find_all<'s>(&self, scripts: &'s [LocatedScript]) -> Vec<(FormatTarget, &'s FormatCall)> {
-        let mut found = Vec::new();
+        let mut targets = Vec::new();
         for file in scripts {
             for format in &file.script.formats {
-                let Some(around) = self.near.around(&file.folder) else { continue };
-                found.extend(
+                let Some(around) = self.clusters_by_folder.around(&file.folder) else { continue };
+                targets.extend(
                     self.find(&file.folder, format, around).into_iter().map(|target| (target, format)),
                 );
             }
         }
-        found
+        targets
     }
 
     /// Returns the node that a command in `folder` is for or, failing that, its clusters.
@@ -154,7 +154,7 @@ impl<'m, 'p> FormatTargetFinder<'m, 'p> {
         around: &NodesBelowFolder,
     ) -> Option<NodeRef> {
         let file = path::join(folder, format.config.as_ref()?.as_str());
-        self.in_clusters_around(self.files.get(file.as_str()), around).first().copied()
+        self.in_clusters_around(self.nodes_by_file.get(file.as_str()), around).first().copied()
     }
 
     /// Returns the nodes in a folder named after the command's host, or else those whose path ends like the command's file.
@@ -165,17 +165,17 @@ impl<'m, 'p> FormatTargetFinder<'m, 'p> {
             && volumes.is_empty()
         {
             let without_user = host.rsplit('@').next().unwrap_or(host).to_lowercase();
-            return self.in_clusters_around(self.folders.get(&without_user), around);
+            return self.in_clusters_around(self.nodes_by_folder_name.get(&without_user), around);
         }
         let config = format.config.as_ref().map(|config| path_on_host(config.as_str(), volumes));
         let tail = config.as_deref().and_then(distinctive_tail);
-        self.in_clusters_around(tail.and_then(|tail| self.tails.get(tail)), around)
+        self.in_clusters_around(tail.and_then(|tail| self.nodes_by_path_tail.get(tail)), around)
     }
 
     /// Returns the only node in or below `folder`, because a script next to the files of one host is for that host.
     /// At the top level, the node must also be a whole cluster and run outside a container.
     fn only_node_below(&self, folder: &str, around: &NodesBelowFolder) -> Option<NodeRef> {
-        let [node] = *self.near.by_folder.get(folder)?.nodes.as_slice() else { return None };
+        let [node] = *self.clusters_by_folder.by_folder.get(folder)?.nodes.as_slice() else { return None };
         if !folder.is_empty() {
             return Some(node);
         }
@@ -188,18 +188,20 @@ impl<'m, 'p> FormatTargetFinder<'m, 'p> {
     /// may be a copy of its disk, with the unit in `etc/systemd` and the settings in `etc/kafka`.
     fn node_in_disk_copy(&self, folder: &str, format: &FormatCall) -> Option<NodeRef> {
         let config = format.config.as_ref()?.known_str()?.strip_prefix('/')?;
-        let nodes =
-            path::upwards(folder).find_map(|top| self.files.get(path::child(top, config).as_str()))?;
+        let nodes = path::upwards(folder)
+            .find_map(|top| self.nodes_by_file.get(path::child(top, config).as_str()))?;
         let [only] = nodes.as_slice() else { return None };
         Some(*only)
     }
 
     /// Returns the `nodes` that belong to one of the clusters `around` the script.
     fn in_clusters_around(&self, nodes: Option<&Vec<NodeRef>>, around: &NodesBelowFolder) -> Vec<NodeRef> {
+        const MARGIN: usize = 8;
+
         let Some(nodes) = nodes else { return Vec::new() };
         // Walk the shorter list. `around.nodes` only estimates the size of the clusters, whose members may also be in other folders.
-        if nodes.len() > around.nodes.len() * 8 {
-            let clusters = around.clusters.iter().filter_map(|at| self.clusters.get(*at));
+        if nodes.len() > around.nodes.len() * MARGIN {
+            let clusters = around.clusters.iter().filter_map(|cluster_ref| self.clusters.get(*cluster_ref));
             let members = clusters.flat_map(|cluster| cluster.nodes.iter().copied());
             return members.filter(|node| nodes.binary_search(node).is_ok()).collect();
         }
@@ -217,7 +219,7 @@ fn path_on_host(config: &str, volumes: &[&Text]) -> String {
         let mut parts = volume.as_str().split(':');
         if let (Some(source), Some(target)) = (parts.next(), parts.next()) {
             let below = config.strip_prefix(target.trim_end_matches('/'));
-            if let Some(rest) = below.filter(|r| r.starts_with('/')) {
+            if let Some(rest) = below.filter(|rest| rest.starts_with('/')) {
                 return format!("{source}{rest}");
             }
         }

@@ -38,14 +38,14 @@ impl<'m> BrokersByName<'m> {
     ) -> Option<ClusterRef> {
         let (_, servers) = client.bootstrap.first()?;
         let host = group_nodes::servers(servers).into_iter().find_map(|(host, _)| host)?;
-        let own = self.model.deployment_of(client.process)?;
+        let client_deployment = self.model.deployment_of(client.process)?;
 
         // A node in the client's deployment is nearest. Otherwise, the longer common folder wins.
         let nearness = |node: &Node| {
             let deployment = self.model.deployment_of(node.process)?;
             let shared = path::common_folder(&node.folder, &client.folder).len();
-            (!own.has_other_generator_than(deployment) && self.may_be_at(node, &host))
-                .then_some((std::ptr::eq(own, deployment), shared))
+            (!client_deployment.has_other_generator_than(deployment) && self.may_have_host(node, &host))
+                .then_some((std::ptr::eq(client_deployment, deployment), shared))
         };
         let nodes = self.brokers.get(first_label(&host))?.iter().copied();
         let best = nodes.clone().filter_map(nearness).max()?;
@@ -56,9 +56,10 @@ impl<'m> BrokersByName<'m> {
     }
 
     /// Returns `true` if `host` may refer to `node`. A resource without a namespace may be applied to any namespace.
-    fn may_be_at(&self, node: &Node, host: &str) -> bool {
+    fn may_have_host(&self, node: &Node, host: &str) -> bool {
         let is_anywhere =
             node.operator_member.as_ref().is_some_and(|member| member.object.namespace.is_none());
+        // A Service is `name`, `name.namespace`, or `name.namespace.svc` with any domain.
         let is_service = matches!(host.split('.').nth(2), None | Some("svc"));
         (is_anywhere && is_service) || aliases(self.model, node).any(|alias| alias == host)
     }

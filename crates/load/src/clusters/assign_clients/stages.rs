@@ -12,15 +12,16 @@ pub(super) fn record(model: &mut Model, clusters: &Clusters) {
     let mut first_by_anchor = HashMap::default();
     let mut first_clusters = HashMap::default();
     let mut projects = HashMap::default();
-    for (at, cluster) in clusters.entries() {
-        let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at));
+    for (cluster_ref, cluster) in clusters.entries() {
+        let nodes = cluster.nodes.iter().filter_map(|node| model.node(*node));
         let mut staged = nodes.filter(|node| model.stage_of(node.process).is_some());
-        let first = staged.clone().find_map(|node| first_by_anchor.get(&node.anchor).copied()).unwrap_or(at);
+        let first =
+            staged.clone().find_map(|node| first_by_anchor.get(&node.anchor).copied()).unwrap_or(cluster_ref);
         for node in staged.clone() {
             first_by_anchor.insert(node.anchor, first);
-            first_clusters.insert(at, first);
+            first_clusters.insert(cluster_ref, first);
         }
-        projects.extend(staged.find_map(|node| Some((at, node.process?.deployment))));
+        projects.extend(staged.find_map(|node| Some((cluster_ref, node.process?.deployment))));
     }
     model.compose.stages.first_clusters = first_clusters;
     model.compose.stages.cluster_projects = projects;
@@ -36,7 +37,7 @@ pub(super) struct AssignedItem<'u> {
 
 /// One stage of a cluster.
 struct StageCluster<'m> {
-    at: ClusterRef,
+    cluster_ref: ClusterRef,
     nodes: Vec<&'m Node>,
 }
 
@@ -51,17 +52,18 @@ pub(super) struct SiblingStages<'m> {
 impl<'m> SiblingStages<'m> {
     pub(super) fn new(reader: &'m Reader<'m>, model: &'m Model, clusters: &Clusters) -> SiblingStages<'m> {
         let mut by_first: HashMap<_, Vec<_>> = HashMap::default();
-        for (at, cluster) in clusters.entries() {
-            let Some(first) = model.compose.stages.first_clusters.get(&at) else { continue };
-            let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at)).collect();
-            by_first.entry(*first).or_default().push(StageCluster { at, nodes });
+        for (cluster_ref, cluster) in clusters.entries() {
+            let Some(first) = model.compose.stages.first_clusters.get(&cluster_ref) else { continue };
+            let nodes = cluster.nodes.iter().filter_map(|node| model.node(*node)).collect();
+            by_first.entry(*first).or_default().push(StageCluster { cluster_ref, nodes });
         }
         SiblingStages { reader, model, by_first }
     }
 
+    /// Returns the stages for each client of the model, given the cluster that was found for each.
     pub(super) fn of_clients(&self, mut clusters: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
         self.unassign_files_of_containers(&mut clusters);
-        self.of_all(clusters, &self.model.clients, |client| AssignedItem {
+        self.of_items(clusters, &self.model.clients, |client| AssignedItem {
             process: client.process,
             file: client.anchor.file,
             profile: client.profile.as_deref(),
@@ -82,8 +84,8 @@ impl<'m> SiblingStages<'m> {
 
         for (client, cluster) in model.clients.iter().zip(clusters) {
             if client.process.is_none()
-                && let Some(at) = *cluster
-                && self.by_first.get(&at).is_some_and(|stages| stages.len() > 1)
+                && let Some(cluster_ref) = *cluster
+                && self.by_first.get(&cluster_ref).is_some_and(|stages| stages.len() > 1)
                 && client.bootstrap.iter().any(is_for_containers)
             {
                 *cluster = None;
@@ -92,7 +94,7 @@ impl<'m> SiblingStages<'m> {
     }
 
     pub(super) fn of_neighbours(&self, clusters: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
-        self.of_all(clusters, &self.model.neighbours, |program| AssignedItem {
+        self.of_items(clusters, &self.model.neighbours, |program| AssignedItem {
             process: program.process,
             file: program.anchor.file,
             profile: program.profile.as_deref(),
@@ -101,7 +103,7 @@ impl<'m> SiblingStages<'m> {
     }
 
     pub(super) fn of_topics(&self, clusters: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
-        self.of_all(clusters, &self.model.topics, |topic| AssignedItem {
+        self.of_items(clusters, &self.model.topics, |topic| AssignedItem {
             process: topic.process.or_else(|| self.model.node(topic.owner?)?.process),
             file: topic.span.file,
             profile: None,
@@ -110,7 +112,7 @@ impl<'m> SiblingStages<'m> {
     }
 
     pub(super) fn of_tools(&self, clusters: Vec<Option<ClusterRef>>) -> Vec<Vec<ClusterRef>> {
-        self.of_all(clusters, &self.model.tools, |tool| AssignedItem {
+        self.of_items(clusters, &self.model.tools, |tool| AssignedItem {
             process: tool.process(),
             file: tool.call.servers.file(),
             profile: None,
@@ -118,7 +120,8 @@ impl<'m> SiblingStages<'m> {
         })
     }
 
-    fn of_all<T>(
+    /// Returns the stages for each of the `items`. `clusters` has the cluster that was found for each, in the same order.
+    fn of_items<T>(
         &self,
         clusters: Vec<Option<ClusterRef>>,
         items: &'m [T],
@@ -135,18 +138,22 @@ impl<'m> SiblingStages<'m> {
     pub(super) fn of_item(&self, cluster: Option<ClusterRef>, item: &AssignedItem<'_>) -> Vec<ClusterRef> {
         let (model, stages) = (self.model, &self.model.compose.stages);
         let Some(cluster) = cluster else { return Vec::new() };
-        let Some(all) = self.by_first.get(&stages.first_cluster(cluster)) else { return vec![cluster] };
-        let mut candidates = Vec::from_iter(all);
+        let Some(all_stages) = self.by_first.get(&stages.first_cluster(cluster)) else {
+            return vec![cluster];
+        };
+        let mut candidates = Vec::from_iter(all_stages);
 
-        if let Some(own) = item.process {
-            narrow(&mut candidates, |node| node.process.is_some_and(|at| at.deployment == own.deployment));
-            narrow(&mut candidates, |node| {
-                node.process.is_some_and(|at| stages.may_reach(own.deployment, at.deployment))
+        if let Some(container) = item.process {
+            narrow_stages(&mut candidates, |node| {
+                node.process.is_some_and(|process| process.deployment == container.deployment)
+            });
+            narrow_stages(&mut candidates, |node| {
+                node.process.is_some_and(|process| stages.may_reach(container.deployment, process.deployment))
             });
         }
         let file = self.reader.names.below_root(self.reader.sources.name(item.file));
         if let Some(word) = stage_in_name(item.profile.unwrap_or(file)) {
-            narrow(&mut candidates, |node| {
+            narrow_stages(&mut candidates, |node| {
                 model.stage_of(node.process).and_then(|stage| stage_in_name(stage.label())).as_ref()
                     == Some(&word)
             });
@@ -154,19 +161,21 @@ impl<'m> SiblingStages<'m> {
         if let Some(servers) = item.servers
             && let Some((Some(host), port)) = group_nodes::servers(servers).into_iter().next()
         {
-            narrow(&mut candidates, |node| model.nodes_claiming(&host).binary_search(&node.node_ref).is_ok());
+            narrow_stages(&mut candidates, |node| {
+                model.nodes_claiming(&host).binary_search(&node.node_ref).is_ok()
+            });
             if address::is_loopback(&host)
                 && let Some(port) = port
             {
-                narrow(&mut candidates, |node| model.is_reachable_on_host_port(node, port));
+                narrow_stages(&mut candidates, |node| model.is_reachable_on_host_port(node, port));
             }
         }
-        candidates.into_iter().map(|stage| stage.at).collect()
+        candidates.into_iter().map(|stage| stage.cluster_ref).collect()
     }
 }
 
 /// Keeps the stages that have a node which `fits`, unless that would leave none.
-fn narrow(stages: &mut Vec<&StageCluster<'_>>, fits: impl Fn(&Node) -> bool) {
+fn narrow_stages(stages: &mut Vec<&StageCluster<'_>>, fits: impl Fn(&Node) -> bool) {
     let has_fitting_node = |stage: &&StageCluster<'_>| stage.nodes.iter().any(|node| fits(node));
     if stages.iter().any(has_fitting_node) {
         stages.retain(has_fitting_node);

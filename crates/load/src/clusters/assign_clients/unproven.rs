@@ -1,4 +1,4 @@
-//! Matches between a file and a cluster that the files do not prove.
+//! Recognises matches between a file and a cluster that the files do not prove.
 //!
 //! `localhost:9092` is whichever broker runs at the time. Next to a broker's own files, it is that broker. From another module, test
 //! folder or profile it may be any other, so such a client joins no cluster, and no rule compares the two.
@@ -24,7 +24,7 @@ impl<'m> UnprovenMatches<'m> {
     }
 
     /// Returns `true` if it is only a guess that a file in `folder`, which lists `servers`, connects to `cluster`.
-    pub(crate) fn is_one<'t>(
+    pub(crate) fn is_guess<'t>(
         &mut self,
         cluster: &Cluster,
         folder: &str,
@@ -39,6 +39,7 @@ impl<'m> UnprovenMatches<'m> {
                 && (!model.nodes_claiming(host).is_empty() || nodes().any(|node| node.process.is_none()))
         };
         let mut hosts = servers.flat_map(group_nodes::servers).filter_map(|(host, _)| host);
+        // A host with `$` is an unresolved placeholder, and names nothing.
         !cluster.is_declared
             && !hosts.any(|host| !host.contains('$') && is_named(&host))
             && nodes().all(|node| has_random_port(node) || self.is_apart(folder, profile, node))
@@ -78,12 +79,12 @@ impl<'m> UnprovenMatches<'m> {
 
     /// Returns `true` if `folder` contains `src` or a build file.
     fn is_module(&mut self, folder: &str) -> bool {
-        let has =
+        let has_entry =
             |name: &&str| matches!(self.files.kind(&path::child(folder, name)), Kind::File | Kind::Directory);
         *self
             .modules
             .entry(folder.to_owned())
-            .or_insert_with(|| has(&"src") || by_name::BUILD_FILES.iter().any(has))
+            .or_insert_with(|| has_entry(&"src") || by_name::BUILD_FILES.iter().any(has_entry))
     }
 }
 

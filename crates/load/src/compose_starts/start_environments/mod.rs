@@ -14,6 +14,9 @@ use kraftlint_reading::compose::{ComposeStart, StartEvidence};
 use routes::CallsByTarget;
 use uses::UsedVariables;
 
+/// The name of the source that holds the values of kraftlint's `--env` option. It is no real file, and only gives them a place.
+const ENV_OPTION_SOURCE: &str = "--env";
+
 /// Sets [`Deployment::start_environments`] for each Compose project with nodes.
 pub(crate) fn add_start_environments(reader: &Reader<'_>, model: &mut Model) {
     let projects =
@@ -58,7 +61,8 @@ fn may_get_variables(reader: &Reader<'_>, model: &Model, project: DeploymentRef)
 
 /// Returns the project whose starts apply to `project`. That is usually `project` itself.
 ///
-/// A host that lacks a stage of its peers is copied for that stage. The copy has no starts, so those of its first stage apply.
+/// In a cluster with one project for each host, only `host1/` may have a `compose.debug.yml`. The projects of the other hosts are then
+/// read once more for the stage `debug`. No command starts these copies, so the starts of their first stage apply.
 fn project_with_starts(model: &Model, project: DeploymentRef) -> DeploymentRef {
     match model.compose.stages.by_project.get(&project) {
         Some(stage) if starts(model, project).is_empty() => stage.first_project,
@@ -100,7 +104,9 @@ impl<'r> ProjectContext<'_, 'r> {
         for start in starts(self.model, project).iter().filter(|start| start.verb_span.is_none()) {
             // A guide often shortens the command of a script, so the script takes precedence.
             let is_only_in_guide = start.evidence == StartEvidence::Described && !has_command;
-            if is_only_in_guide || start.evidence == StartEvidence::User || !start.variables.is_empty() {
+            // A start that the user has specified, or that sets variables, counts even beside a parsed command.
+            let is_explicit = start.evidence == StartEvidence::User || !start.variables.is_empty();
+            if is_only_in_guide || is_explicit {
                 environments.push(self.environment_of_unparsed_start(start));
             }
         }
@@ -131,7 +137,7 @@ impl<'r> ProjectContext<'_, 'r> {
         let mut collector =
             self.new_collector(if call.is_stack() { StartTool::Stack } else { StartTool::Compose });
         collector.add_passed_environment(&call.environment, Applies::Always);
-        // `ssh` and `sudo` drop the variables of the callers. Otherwise the routine may still be run without any caller.
+        // `ssh` and `sudo` drop the callers' variables. Even if they are kept, they are uncertain: the routine may also be run directly.
         if !call.environment.exports.is_environment_cleared {
             for passed in self.calls.environments_of_callers(&self.reader.sources, routine) {
                 collector.add_passed_environment(passed, Applies::Sometimes);
@@ -171,7 +177,7 @@ impl<'r> ProjectContext<'_, 'r> {
 
     /// Adds the variables of kraftlint's `--env` option. Their values are left out, since they may be stand-ins or apply to only one host.
     fn finish_with_env_options(&self, mut collector: EnvironmentCollector<'_, '_>) -> StartEnvironment {
-        if let Some(file) = self.reader.sources.find("--env") {
+        if let Some(file) = self.reader.sources.find(ENV_OPTION_SOURCE) {
             for (name, _) in &self.reader.options.compose.env {
                 collector.add_variable(name, None, Span::new(file, 0..0), Applies::Sometimes);
             }

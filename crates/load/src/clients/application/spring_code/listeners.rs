@@ -31,13 +31,13 @@ fn incomplete_listener(code: &Text, start: usize, provided: ProvidedSettings) ->
         || attributes.contains("group.id")
         || attributes.split(|c: char| !c.is_alphanumeric()).any(|word| GROUP_ATTRIBUTES.contains(&word));
     let has_json_types = provided.json_types || contains_any(attributes, &["spring.json.", "deserializer"]);
-    let class = if has_json_types { None } else { message_class(code, method_start) };
-    if has_group && class.is_none() {
+    let message_class = if has_json_types { None } else { message_class(code, method_start) };
+    if has_group && message_class.is_none() {
         return None;
     }
 
     let annotation = code.slice().range(start..start + "@KafkaListener".len()).to_text();
-    Some(SpringListener { annotation, lacks_group: !has_group, message_class: class })
+    Some(SpringListener { annotation, lacks_group: !has_group, message_class })
 }
 
 /// Returns the class of the first parameter of the method at `method_start`, and its package, if it is one of the application's own.

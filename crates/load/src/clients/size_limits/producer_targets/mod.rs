@@ -41,14 +41,14 @@ struct ClusterCandidate {
     evidence: AddressEvidence,
 }
 
-/// A setup, and the addresses of a program in it.
+/// The folder of a setup (see [`Model::setup`]), and the broker addresses of a program in it.
 type NearbyQuery<'m> = (&'m str, Vec<BrokerAddress>);
 
 /// Matches programs with clusters. Results are cached, because many programs have the same setup and addresses.
 pub(super) struct ProducerTargets<'m> {
     model: &'m Model,
     sources: &'m Sources,
-    disk: &'m dyn Files,
+    files: &'m dyn Files,
     topology: ClusterTopology<'m>,
     declared: DeclaredClusters<'m>,
     unproven: UnprovenMatches<'m>,
@@ -65,7 +65,7 @@ impl<'m> ProducerTargets<'m> {
         ProducerTargets {
             model,
             sources: &reader.sources,
-            disk: reader.files,
+            files: reader.files,
             topology: ClusterTopology::new(&reader.sources, model, clusters),
             declared: DeclaredClusters::new(reader, model, clusters),
             unproven: UnprovenMatches::new(model, &reader.sources, reader.files),

@@ -113,7 +113,7 @@ impl ProducerTargets<'_> {
         if self.is_test_cluster(cluster, cluster_file) {
             return Some(ProducerDoubt::OtherModule);
         }
-        if !self.unproven.is_one(
+        if !self.unproven.is_guess(
             self.topology.clusters.get(cluster)?,
             path::parent(program_file),
             profile,
@@ -127,7 +127,7 @@ impl ProducerTargets<'_> {
     /// Returns `true` if a folder above `file` has a `kustomization.yaml`, ignoring the folders in the first `common_length` bytes.
     fn is_in_kustomization(&self, file: &str, common_length: usize) -> bool {
         let mut folders = path::folders_above(file).take_while(|folder| folder.len() > common_length);
-        folders.any(|folder| self.disk.kind(&path::child(folder, "kustomization.yaml")) == Kind::File)
+        folders.any(|folder| self.files.kind(&path::child(folder, "kustomization.yaml")) == Kind::File)
     }
 
     /// Returns `true` if the cluster has a test overlay on top of `base_file`, or only runs in CI workflows.

@@ -73,7 +73,7 @@ impl<'m> LimitedPrograms<'m> {
     pub(super) fn new(
         reader: &'m Reader<'m>,
         model: &'m Model,
-        members: &'m [ClusterClient<'m>],
+        cluster_clients: &'m [ClusterClient<'m>],
         builds: &'m BuiltContainers<'m>,
     ) -> LimitedPrograms<'m> {
         let mut programs = LimitedPrograms {
@@ -88,8 +88,8 @@ impl<'m> LimitedPrograms<'m> {
             folder_clues: HashMap::default(),
             client_variables: HashSet::default(),
         };
-        for member in members {
-            programs.index_client(member);
+        for cluster_client in cluster_clients {
+            programs.index_client(cluster_client);
         }
         for (reference, deployment) in model.deployments.entries() {
             for file in &deployment.files {
@@ -99,15 +99,15 @@ impl<'m> LimitedPrograms<'m> {
         programs
     }
 
-    fn index_client(&mut self, member: &'m ClusterClient<'m>) {
-        let Some(container) = member.client.process else {
-            if !self.model.is_run_by_script(member.client) {
-                self.clients_by_file.entry(member.client.anchor.file).or_insert(member);
-                self.clients_by_folder.entry(&member.client.folder).or_default().push(member);
+    fn index_client(&mut self, cluster_client: &'m ClusterClient<'m>) {
+        let Some(container) = cluster_client.client.process else {
+            if !self.model.is_run_by_script(cluster_client.client) {
+                self.clients_by_file.entry(cluster_client.client.anchor.file).or_insert(cluster_client);
+                self.clients_by_folder.entry(&cluster_client.client.folder).or_default().push(cluster_client);
             }
             return;
         };
-        self.clients_by_container.insert(container, member);
+        self.clients_by_container.insert(container, cluster_client);
 
         let Some(process) = self.model.process(container) else { return };
         let folder = self.application_folder(process.file);
@@ -125,21 +125,21 @@ impl<'m> LimitedPrograms<'m> {
         self.clients_by_container.get(&container).copied()
     }
 
-    /// Describes the program that has the limit. `member` is the client with this limit among its settings, if the caller knows one.
+    /// Describes the program that has the limit. `cluster_client` has this limit among its settings, if the caller knows such a client.
     pub(super) fn describe(
         &mut self,
         mention: &LimitMention,
-        member: Option<&'m ClusterClient<'m>>,
+        cluster_client: Option<&'m ClusterClient<'m>>,
     ) -> LimitedProgram {
         let file = self.reader.sources.origin(mention.place).file;
         let path = self.reader.sources.name(file);
-        let member = member.or_else(|| match mention.process {
+        let cluster_client = cluster_client.or_else(|| match mention.process {
             Some(container) => self.client_in(container),
             None => self.clients_by_file.get(&mention.place.file).copied(),
         });
 
         let mut clues = mention.clues.clone();
-        clues.extend(member.map(|member| Rc::clone(&member.clues)));
+        clues.extend(cluster_client.map(|cluster_client| Rc::clone(&cluster_client.clues)));
         // Code may name its topics in any way, so only the topics in configuration files are trusted.
         let topics = match clues.first() {
             Some(nearest) if !by_name::is_source_code_or_sql(path) => nearest.topics.clone(),
@@ -147,12 +147,12 @@ impl<'m> LimitedPrograms<'m> {
         };
 
         let mut program = LimitedProgram {
-            name: self.display_name(mention, member, path),
+            name: self.display_name(mention, cluster_client, path),
             file,
-            client_clusters: Vec::from_iter(member.and_then(|member| member.cluster)),
+            client_clusters: Vec::from_iter(cluster_client.and_then(|cluster_client| cluster_client.cluster)),
             deployments: Vec::from_iter(mention.process.map(|container| container.deployment)),
             is_deployment_specific: mention.process.is_some(),
-            profile: mention.profile.clone().or_else(|| surrounding_profile(member, &clues, path)),
+            profile: mention.profile.clone().or_else(|| surrounding_profile(cluster_client, &clues, path)),
             overriding_profiles: Vec::new(),
             unused_reason: None,
             compresses: mention.compresses,
@@ -168,9 +168,14 @@ impl<'m> LimitedPrograms<'m> {
         program
     }
 
-    fn display_name(&self, mention: &LimitMention, member: Option<&ClusterClient<'_>>, path: &str) -> String {
-        if let Some(member) = member {
-            return member.client.name.clone();
+    fn display_name(
+        &self,
+        mention: &LimitMention,
+        cluster_client: Option<&ClusterClient<'_>>,
+        path: &str,
+    ) -> String {
+        if let Some(cluster_client) = cluster_client {
+            return cluster_client.client.name.clone();
         }
         match mention.process.and_then(|container| self.model.process(container)) {
             Some(process) => process.name.to_string(),
@@ -185,7 +190,7 @@ impl<'m> LimitedPrograms<'m> {
         if program.profile.is_none() {
             program.overriding_profiles = spring_clients
                 .iter()
-                .filter_map(|member| overriding_profile(member.client, mention))
+                .filter_map(|cluster_client| overriding_profile(cluster_client.client, mention))
                 .collect();
         }
 
@@ -200,8 +205,9 @@ impl<'m> LimitedPrograms<'m> {
         program.clues.extend(self.tool_clues.get(path::file_name(path)).cloned());
         // A profile inherits the settings that are not in any profile.
         if program.profile.is_some() {
-            let without_profile = spring_clients.iter().filter(|member| member.client.profile.is_none());
-            program.clues.extend(without_profile.map(|member| Rc::clone(&member.clues)));
+            let without_profile =
+                spring_clients.iter().filter(|cluster_client| cluster_client.client.profile.is_none());
+            program.clues.extend(without_profile.map(|cluster_client| Rc::clone(&cluster_client.clues)));
         }
         program.clues.extend(self.nearest_folder_clues(program.file));
     }
@@ -258,13 +264,13 @@ impl<'m> LimitedPrograms<'m> {
 
 /// Returns the profile of the client, document or file that contains a limit.
 fn surrounding_profile(
-    member: Option<&ClusterClient<'_>>,
+    cluster_client: Option<&ClusterClient<'_>>,
     clues: &[Rc<OwnerClues>],
     path: &str,
 ) -> Option<String> {
     let file_profile = by_name::application_profile(path);
-    match member {
-        Some(member) if file_profile.is_some() => member.client.profile.clone(),
+    match cluster_client {
+        Some(cluster_client) if file_profile.is_some() => cluster_client.client.profile.clone(),
         _ => clues.first()?.profile.clone().or(file_profile.map(str::to_owned)),
     }
 }
