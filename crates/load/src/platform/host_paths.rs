@@ -21,6 +21,8 @@ struct MatchedMount {
 }
 
 /// Points the mounts of server property files at the matching checked files. Shell scripts mounted into the same containers follow.
+///
+/// If the mounts of a file may be different copies of it, the file is only recorded as perhaps mounted.
 pub(super) fn redirect_mounts(reader: &mut Reader<'_>, model: &mut Model) {
     let mut mounts_by_server_file = Groups::default();
     let mut script_mounts = Vec::new();

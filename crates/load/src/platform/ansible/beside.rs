@@ -59,6 +59,7 @@ pub(super) fn read_programs(
             programs.read_host(reader, PlayedHost { host, setup });
         }
         for (host, machines) in result.hosts.iter().zip(result.machines_by_host) {
+            // Only hosts without a node are searched for client containers.
             if machines.server_roles().next().is_none() {
                 for deployment in machines.deployments {
                     programs.add_containers(&reader.sources, host, deployment);

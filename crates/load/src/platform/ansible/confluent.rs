@@ -193,6 +193,7 @@ impl Collection {
         let (mut node, _) =
             nodes::node_from_properties(reader, host, has_both_roles.then_some(role.name()), &settings);
         node.template = Some("the nodes".to_owned());
+        // Unknown lines may set any key, so their gap is kept in place of the narrower one for cp-ansible.
         if node.settings_gap.as_ref().is_none_or(|gap| gap.cause != GapCause::UnknownLines) {
             node.settings_gap = self.omitted_settings.clone();
             node.keys_never_added_by_installer = &KEYS_NEVER_ADDED;
@@ -200,6 +201,7 @@ impl Collection {
         if role == ConfluentRole::Controller {
             node.cp_ansible_alias = alias.map(Box::new);
         }
+        // A Kafka version that the user has configured takes precedence.
         if let Some(release) = package_release.or(self.required_release.clone())
             && reader.options_of_node(&node).kafka_version.is_none()
         {

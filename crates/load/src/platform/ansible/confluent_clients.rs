@@ -111,7 +111,7 @@ impl Component {
 
         // cp-ansible adds security settings of its own, so those of the user cannot be checked in isolation.
         entries.retain(|entry| !is_security_key(entry.key.as_str()));
-        let parts = match self {
+        let settings_by_kind = match self {
             Component::Program(known_program) => program::client_settings_by_kind(known_program, &entries),
             Component::Replicator(kind) => {
                 let ignores_case = false;
@@ -121,7 +121,7 @@ impl Component {
                 vec![(kind, settings.collect())]
             }
         };
-        EmbeddedClientSettings { bootstrap, settings_by_kind: parts }
+        EmbeddedClientSettings { bootstrap, settings_by_kind }
     }
 }
 

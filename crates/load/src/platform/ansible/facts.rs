@@ -123,6 +123,8 @@ impl PlaybookRun<'_, '_, '_> {
     }
 
     /// Returns `true` if the fact `name` is known to have `value` after `round`.
+    ///
+    /// A rehearsal, which simulates the first run on empty machines, also assumes that an uncertain task fills in a missing value.
     fn is_assignment_certain(&self, round: TaskRound<'_>, name: &str, value: &JinjaValue) -> bool {
         if value.is_defined() != Some(true) {
             return false;
@@ -165,6 +167,7 @@ impl PlaybookRun<'_, '_, '_> {
         });
         // Not every word is a variable, so the failed lookups are discarded.
         self.failures.take();
+        // `item` is the variable of a loop, and does not come from the command line.
         placeholders.retain(|name| *name != "item");
 
         // A task that may not run depends on something that only the run knows, and proves nothing about the variables.
@@ -184,6 +187,7 @@ impl PlaybookRun<'_, '_, '_> {
         if layers.is_empty() {
             layers.push(VariableLayer::Unreadable);
         }
+        // An unknown name, as in `include_vars: "{{ item }}"`, may come from a search such as `with_first_found`.
         if self.render_option(round, &["", "file"]).is_some_and(|file| file.known().is_none()) {
             layers.splice(0..0, self.layers_in_searched_files(round));
         }
@@ -233,9 +237,9 @@ impl PlaybookRun<'_, '_, '_> {
             files.retain(|file| ends_with_any(file, &[".yml", ".yaml", ".json"]));
         }
 
-        let has_filter =
+        let may_skip_files =
             round.task.option(&["depth", "extensions", "files_matching", "ignore_files"]).is_some();
-        self.read_as_guess_if(has_filter || folder.contains(HOLE), |run| {
+        self.read_as_guess_if(may_skip_files || folder.contains(HOLE), |run| {
             run.layers_with_unknown_values(&files)
         })
     }

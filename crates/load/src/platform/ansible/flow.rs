@@ -53,14 +53,14 @@ impl PlaybookRun<'_, '_, '_> {
         context: &TaskContext,
     ) {
         let action = MetaAction::parse(task.option(&[""]).map_or("", JinjaValue::raw_text));
-        let evaluated_hosts = match action {
+        let evaluated_host_count = match action {
             MetaAction::FlushHandlers => return self.flush_handlers(hosts, context),
             // The condition is only evaluated for the first host, which decides for all.
             MetaAction::End(EndScope::Play | EndScope::Batch) => 1,
             _ => hosts.len(),
         };
 
-        for &(host, certainty) in hosts.iter().take(evaluated_hosts) {
+        for &(host, certainty) in hosts.iter().take(evaluated_host_count) {
             self.for_each_round(written, (host, certainty), context, |run, _, certainty| match action {
                 MetaAction::End(scope) => run.end_early(scope, host, hosts, certainty),
                 MetaAction::Unsupported => run.forget_matching_variables(host, &HOLE.to_string()),
@@ -87,10 +87,12 @@ impl PlaybookRun<'_, '_, '_> {
     }
 
     fn record_early_exit(&mut self, scope: EndScope, host: usize, certainty: TaskCertainty) {
-        let Some(moment) = self.state.hosts.get(host).map(|variables| variables.checkpoint()) else { return };
+        let Some(checkpoint) = self.state.hosts.get(host).map(|variables| variables.checkpoint()) else {
+            return;
+        };
         let progress = &mut self.progress;
         let exits = if scope == EndScope::Role { &mut progress.role_exits } else { &mut progress.play_exits };
-        let exit = exits.entry(host).or_insert(EarlyExit { certainty, checkpoint: moment });
+        let exit = exits.entry(host).or_insert(EarlyExit { certainty, checkpoint });
         exit.certainty = exit.certainty.max(certainty);
         self.spend(1);
 

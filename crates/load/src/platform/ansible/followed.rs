@@ -144,7 +144,7 @@ fn action_sets_variables(action: &JinjaValue) -> bool {
     name.and_then(|name| parse_module(name, &JinjaValue::Null)).is_some_and(AnsibleModule::sets_variables)
 }
 
-/// Returns whether the keyword `key` with `value` is supported or harmless, or `None` if `key` is not a keyword.
+/// Returns `Some(true)` if the keyword `key` with `value` is supported or harmless, and `None` if `key` is not a keyword.
 ///
 /// The keyword may belong to a play, a role, a block or a task. For a task, `task_module` is its module.
 pub(super) fn keyword_support(
@@ -153,6 +153,7 @@ pub(super) fn keyword_support(
     task_module: Option<AnsibleModule>,
 ) -> Option<bool> {
     Some(match key {
+        // Only a literal boolean is supported, not `run_once: "{{ once }}"`.
         "run_once" | "delegate_facts" | "check_mode" => matches!(value, JinjaValue::Bool(..)),
         "until" | "retries" | "failed_when" => !task_module.is_some_and(AnsibleModule::sets_variables),
         "loop_control" => {

@@ -66,7 +66,8 @@ impl PlaybookRun<'_, '_, '_> {
 
     /// Stores the `outcome` of the task `written` on `host`, with the signals that the task sends if it changes something.
     ///
-    /// The marks among `items` are added to the digest. They cover the options of the task and the unknown parts of its file.
+    /// A *signal* is a name in `notify` or `register`. The digests in `items` are added to that of the outcome.
+    /// They cover the options of the task and the unknown parts of its file.
     pub(super) fn record_outcome(
         &mut self,
         mut outcome: TaskOutcome,
@@ -202,7 +203,7 @@ impl PlaybookRun<'_, '_, '_> {
         names
     }
 
-    /// Attaches `restart` to the outcomes on `host` whose indices are `triggers`.
+    /// Attaches `restart` to the outcomes on `host` whose indices are `triggers`. An outcome keeps the greatest of its restarts.
     fn attach_restart(
         &mut self,
         triggers: &[usize],

@@ -1,7 +1,8 @@
 //! Parses inventories in INI format. Ansible reads each value as a Python literal if it can, and otherwise as a string.
 
+use super::data;
 use super::inventory::{Inventory, UNGROUPED};
-use super::{data, words};
+use super::words::{self, LineSyntax};
 use crate::shared::prelude::*;
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::jinja::{JinjaEvaluator, JinjaScope, JinjaValue, TracedText};
@@ -33,7 +34,7 @@ pub(super) fn read_into(
         if line.is_empty() || line.as_str().starts_with(['#', ';']) {
             continue;
         }
-        let line_words = words::split(line, false);
+        let line_words = words::split(line, LineSyntax::Inventory);
         let first_word = *line_words.first()?;
 
         if let Some(header) = first_word.as_str().strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
@@ -140,8 +141,9 @@ fn parse_host_value(written: Slice<'_>, budget: &Budget) -> JinjaValue {
 /// Returns what Python's `literal_eval` makes of `written`, or all of it as a string if it is not a literal.
 fn parse_python_literal(written: Slice<'_>, budget: &Budget) -> JinjaValue {
     // A comment may follow a literal, as in `3 # brokers`. After any other value, it is a part of the string.
-    let length =
-        words::split(written, false).last().map_or(0, |word| word.bounds().end - written.bounds().start);
+    let length = words::split(written, LineSyntax::Inventory)
+        .last()
+        .map_or(0, |word| word.bounds().end - written.bounds().start);
     let literal = written.range(0..length);
     let (text, place) = (literal.as_str(), literal.span());
 

@@ -129,6 +129,7 @@ fn read_merged(
             files.push(*file);
             continue;
         }
+        // A file such as `inventory/prod.ini` belongs to a single stage.
         if source.paths.iter().any(|folder| path::is_below(&name, folder) && names_stage_below(&name, folder))
         {
             continue;
@@ -160,6 +161,8 @@ fn variables_folder<'p>(repository: &AnsibleRepository<'_, '_>, entry: &'p str) 
 }
 
 /// Returns `true` if `parts`, which were each read from one file of a folder, complement each other and are not alternatives.
+///
+/// They do if they fill different groups and are numbered or in a stage's folder, or if they are numbered and only the first adds hosts.
 fn belong_together(parts: &[Inventory], sources: &Sources) -> bool {
     let [first, _, ..] = parts else { return true };
     let paths = || parts.iter().map(|part| sources.name(part.place.file));

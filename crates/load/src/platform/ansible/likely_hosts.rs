@@ -44,6 +44,7 @@ pub(super) fn guess_hosts(
     let trial = with_likely_hosts(inventory, &play, &inventory.groups.get(ALL_GROUP)?.hosts, budget)?;
     let candidates = find_hosts_with_id(repository, &trial, playbooks, budget);
     let mut hosts = hosts_with_individual_id(&repository.reader.sources, &trial, &candidates);
+    // If no id comes from a value of the host itself, as with an id made from its name, the names of the groups decide.
     if hosts.is_empty() && !inventory.is_missing {
         let is_in_kafka_group =
             |host: &usize| trial.group_names(*host).iter().any(|name| mentions_kafka_or_kraft(name.as_str()));
@@ -79,8 +80,8 @@ pub(super) fn report_guess(reader: &mut Reader<'_>, inventory: &Inventory, folde
     };
 
     reader.assumed.inventories.insert(folder.to_owned(), assumption);
-    let form = UnreadKind::NotRendered { input_kind: "play", reason: reason.to_owned(), inputs: Vec::new() };
-    reader.log.unread.push(UnreadDeployment { span: likely.place, kind: form });
+    let kind = UnreadKind::NotRendered { input_kind: "play", reason: reason.to_owned(), inputs: Vec::new() };
+    reader.log.unread.push(UnreadDeployment { span: likely.place, kind });
 }
 
 /// Returns each folder that contains a `host_vars`, with the host names in it. The location of a name is the start of its file.
@@ -131,9 +132,10 @@ fn only_play_for_kafka(
         repository.file_may_set_up(PlaybookGoal::Server, playbook, path::parent(playbook), 0)
     });
 
-    let [play] = <[LikelyHosts; 1]>::try_from(plays_for_kafka(repository, &playbooks)?).ok()?;
+    let mut plays = plays_for_kafka(repository, &playbooks)?;
+    let play = plays.pop()?;
     // The pattern is empty if `hosts` is not a string.
-    (!play.pattern.is_empty()).then_some(play)
+    (plays.is_empty() && !play.pattern.is_empty()).then_some(play)
 }
 
 /// Returns the distinct `hosts` patterns of the plays for Kafka, each without hosts. Each of the `playbooks` has or imports such a play.

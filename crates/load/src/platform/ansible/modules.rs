@@ -43,6 +43,7 @@ impl PlaybookRun<'_, '_, '_> {
         let followed_hosts = &Vec::from_iter(
             acting_hosts.iter().copied().filter(|(_, certainty)| *certainty > TaskCertainty::Unfollowed),
         );
+        // A rehearsal follows cluster ids through task results. A comparison of two revisions needs what each task changes.
         let mut results = HashMap::default();
         if self.state.rehearsal.is_some() {
             results = self.rehearse_task(task_yaml, followed_hosts, context);
@@ -80,7 +81,7 @@ impl PlaybookRun<'_, '_, '_> {
     fn run_host_module(&mut self, round: TaskRound<'_>) {
         let is_handler = round.context.is_handler;
         match round.task.module {
-            // Handlers are unfollowed, but one often reloads the firewall.
+            // Most effects of handlers are ignored, because only a real run knows whether they are notified. A firewall reload is not.
             AnsibleModule::Firewall if is_handler => self.run_firewall_module(round),
             AnsibleModule::Command if is_handler => self.run_handler_command(round),
             AnsibleModule::Command | AnsibleModule::Firewall | AnsibleModule::Download
@@ -100,7 +101,7 @@ impl PlaybookRun<'_, '_, '_> {
         }
     }
 
-    /// Records the syntax errors and undefined variables at which Ansible would have stopped in this round.
+    /// Records the syntax errors at which Ansible would stop in this round and, if the task certainly runs, the undefined variables.
     fn record_template_failures(&mut self, round: TaskRound<'_>) {
         let failures = self.failures.take();
         // With an option such as `variable_start_string`, the template has another syntax than the one that was parsed.

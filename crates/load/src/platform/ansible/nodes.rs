@@ -148,6 +148,8 @@ impl NodeReader<'_, '_> {
 }
 
 /// Returns the node that the `text` of a rendered property file describes. `name_on_host` tells it from other nodes on the host.
+///
+/// Lines with an unknown key are dropped, and make the settings incomplete.
 pub(super) fn node_from_properties(
     reader: &Reader<'_>,
     host: &Arc<Host>,
@@ -159,20 +161,15 @@ pub(super) fn node_from_properties(
         parsed.properties.iter().find(|line| line.key.known_str().is_none()).map(|line| line.key.span());
     parsed.properties.retain(|line| line.key.known_str().is_some());
 
-    // `on_host` replaces the empty name and folder.
-    let mut node = standalone::build_node(
-        text.file(),
-        "",
-        "",
-        &parsed,
-        reader.options_of_file(text.file()).default_versions(),
-        false,
-    );
+    // `place_on_host` replaces the empty name and folder.
+    let (name, folder, is_used_verbatim) = ("", "", false);
+    let versions = reader.options_of_file(text.file()).default_versions();
+    let mut node = standalone::build_node(text.file(), name, folder, &parsed, versions, is_used_verbatim);
     node.settings_gap = first_unknown_key.map(unknown_lines_gap).or(node.settings_gap);
     (standalone::place_on_host(reader, node, host, name_on_host), Arc::new(parsed))
 }
 
-/// Returns the release in a text such as `3.9.1` or `kafka_2.13-3.9.1.tgz`.
+/// Returns the release in a text such as `3.9.1` or `kafka_2.13-3.9.1.tgz`, unless it is older than all that kraftlint knows.
 fn release_evidence(text: &TracedText) -> Option<ReleaseEvidence> {
     let (range, named) = match mention::find_releases(text.as_str()).pop() {
         Some(in_archive) => (in_archive.range, in_archive.named),

@@ -48,16 +48,17 @@ struct DeploymentReader<'d, 'r, 'a> {
     node_budget: &'d Budget,
     /// Pays for the other playbooks, so that they cannot cost an inventory its nodes.
     surroundings_budget: &'d Budget,
-    /// Pays for rehearsals. If it runs out, only the cluster ids stay unknown.
+    /// Pays for rehearsals, which simulate the first run again to find the cluster ids. If it runs out, only those ids stay unknown.
     rehearsal_budget: &'d Budget,
     /// The folders that already represent an inventory.
     taken_folders: HashSet<String>,
+    /// The files of the inventories whose failure has been logged.
     failed_files: HashSet<FileId>,
 }
 
 /// An inventory with the playbooks that are run against it.
 #[derive(Clone, Copy)]
-struct Target<'t> {
+struct InventoryWithPlaybooks<'t> {
     inventory: &'t Inventory,
     /// The folder that represents the inventory in the model.
     folder: &'t str,
@@ -65,11 +66,11 @@ struct Target<'t> {
 }
 
 impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
-    fn read_inventory(&mut self, inventory: Inventory, all_projects: &AnsibleProject<'_>) {
+    fn read_inventory(&mut self, inventory: Inventory, whole_repository: &AnsibleProject<'_>) {
         let Some(first_file) = inventory.files.first() else { return };
         let sources = &self.repository.reader.sources;
         let file = sources.name(*first_file);
-        let project = all_projects.nearest_to(file, sources);
+        let project = whole_repository.nearest_to(file, sources);
 
         let mut folder = representative_folder(&inventory, file);
         // `live.ini` and `live.yml` cannot both be `live`.
@@ -78,7 +79,11 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
         }
 
         if let Some(inventory) = self.with_likely_hosts(inventory, &project) {
-            self.add_deployment(Target { inventory: &inventory, folder: &folder, project: &project });
+            self.add_deployment(InventoryWithPlaybooks {
+                inventory: &inventory,
+                folder: &folder,
+                project: &project,
+            });
         }
     }
 
@@ -103,8 +108,9 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
         }
     }
 
-    fn add_deployment(&mut self, target: Target<'_>) {
-        let Target { inventory, folder, project } = target;
+    /// Simulates the playbooks of an inventory, and adds its nodes and its variant to the results.
+    fn add_deployment(&mut self, target: InventoryWithPlaybooks<'_>) {
+        let InventoryWithPlaybooks { inventory, folder, project } = target;
         let Some((kind, mut playbook_results)) = self.run_node_playbooks(target) else { return };
         if matches!(kind, VariantKind::Inventory) {
             let budget = self.rehearsal_budget;
@@ -133,8 +139,11 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
     }
 
     /// Simulates the playbooks that set up nodes, and then cp-ansible if they give none. Returns `None` if a limit is reached.
-    fn run_node_playbooks(&mut self, target: Target<'_>) -> Option<(VariantKind, Vec<PlaybookResult>)> {
-        let Target { inventory, folder, project } = target;
+    fn run_node_playbooks(
+        &mut self,
+        target: InventoryWithPlaybooks<'_>,
+    ) -> Option<(VariantKind, Vec<PlaybookResult>)> {
+        let InventoryWithPlaybooks { inventory, folder, project } = target;
         let (budget, mut mistakes) = (self.node_budget, Vec::new());
         let outcome = budget.run_part(|| {
             let mut runner = self.runner(target, budget);
@@ -159,11 +168,11 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
     /// Simulates the other playbooks, and adds the firewalls, clients and tools of all playbooks to `nodes`.
     fn add_surroundings(
         &mut self,
-        target: Target<'_>,
+        target: InventoryWithPlaybooks<'_>,
         mut playbook_results: Vec<PlaybookResult>,
         nodes: &mut InventoryNodes,
     ) {
-        let Target { inventory, folder, project } = target;
+        let InventoryWithPlaybooks { inventory, folder, project } = target;
         let mut unknown_firewall_change = project.firewall_scripts.first().copied();
         let budget = self.surroundings_budget;
         match budget.run_part(|| self.runner(target, budget).run_playbooks(&project.other_playbooks, None)) {
@@ -192,7 +201,11 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
         nodes.input_files.extend(programs.source_files);
     }
 
-    fn runner<'i>(&'i mut self, target: Target<'i>, budget: &'i Budget) -> PlaybookRunner<'i, 'r, 'a> {
+    fn runner<'i>(
+        &'i mut self,
+        target: InventoryWithPlaybooks<'i>,
+        budget: &'i Budget,
+    ) -> PlaybookRunner<'i, 'r, 'a> {
         PlaybookRunner {
             repository: self.repository,
             inventory: target.inventory,

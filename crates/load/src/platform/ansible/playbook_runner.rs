@@ -14,6 +14,7 @@ use kraftlint_model::Host;
 use kraftlint_model::deployments::template_mistakes::TemplateMistake;
 use kraftlint_reading::budget::Budget;
 
+/// Runs playbooks against one inventory, each from a fresh state, within one budget.
 pub(super) struct PlaybookRunner<'i, 'r, 'a> {
     pub(super) repository: &'i mut AnsibleRepository<'r, 'a>,
     pub(super) inventory: &'i Inventory,
@@ -51,10 +52,10 @@ impl PlaybookRunner<'_, '_, '_> {
         }
 
         let mut setups = std::mem::take(&mut run.setups);
-        let machines =
+        let machines_by_host =
             hosts.iter().zip(&mut setups).map_while(|(host, setup)| self.read_host(host, setup)).collect();
         let files = std::mem::take(&mut self.repository.opened_files);
-        Some(PlaybookResult { hosts, machines_by_host: machines, setups, files, has_chosen_nodes: false })
+        Some(PlaybookResult { hosts, machines_by_host, setups, files, has_chosen_nodes: false })
     }
 
     /// Returns the nodes and containers on a host, or `None` if the budget runs out.

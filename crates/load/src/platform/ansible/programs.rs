@@ -49,21 +49,21 @@ impl HostPrograms {
     }
 
     /// Adds the clients, scripts and tool calls of a host, and reports the clients whose settings are unknown.
-    pub(super) fn read_host(&mut self, reader: &mut Reader<'_>, target: PlayedHost<'_>) {
+    pub(super) fn read_host(&mut self, reader: &mut Reader<'_>, played: PlayedHost<'_>) {
         // A file that is only copied is read where it is in the repository.
-        for file in target.setup.files.iter().filter(|file| file.kind != WrittenFileKind::Copy) {
+        for file in played.setup.files.iter().filter(|file| file.kind != WrittenFileKind::Copy) {
             let is_script = by_name::has_sh_extension(&file.path) || file.path.ends_with(".service");
             match &file.contents {
-                Some(contents) if is_script => self.add_script(reader, target, file, &contents.text),
-                Some(contents) => self.add_client(reader, target, file, contents),
+                Some(contents) if is_script => self.add_script(reader, played, file, &contents.text),
+                Some(contents) => self.add_client(reader, played, file, contents),
                 None => self.report_unknown_client(reader, file),
             }
         }
-        for (module_key, options) in &target.setup.container_and_edit_tasks {
+        for (module_key, options) in &played.setup.container_and_edit_tasks {
             self.report_request_size_edit(reader, module_key, options);
         }
-        for task in &target.setup.tool_calls {
-            self.add_tool_call(reader, target, task);
+        for task in &played.setup.tool_calls {
+            self.add_tool_call(reader, played, task);
         }
     }
 
@@ -77,14 +77,15 @@ impl HostPrograms {
         }
     }
 
+    /// Adds `file` as a client if it configures one, unless another host has the same settings apart from those such as `client.id`.
     fn add_client(
         &mut self,
         reader: &mut Reader<'_>,
-        target: PlayedHost<'_>,
+        played: PlayedHost<'_>,
         file: &WrittenFile,
         contents: &RenderedTemplate,
     ) {
-        let PlayedHost { host, setup } = target;
+        let PlayedHost { host, setup } = played;
         let edits = setup.edits_of(&file.path);
         let Some(text) = client_text(&file.path, contents, &edits) else { return };
         if !self.record_if_new(host, file.source_file, &without_per_instance_lines(text.as_str())) {
@@ -95,7 +96,7 @@ impl HostPrograms {
             text: add_rendered_file(reader, &text),
             path: file.path.clone(),
             name: self.unique_client_name(reader, host, file),
-            // A client with such addresses may use a cluster outside its inventory.
+            // With an address such as `kafka.example.com:9092`, the client may use a cluster outside its inventory.
             folder: if has_unambiguous_servers(text.as_str()) {
                 host.folder.clone()
             } else {
@@ -115,7 +116,7 @@ impl HostPrograms {
     fn add_script(
         &mut self,
         reader: &mut Reader<'_>,
-        target: PlayedHost<'_>,
+        played: PlayedHost<'_>,
         file: &WrittenFile,
         text: &TracedText,
     ) {
@@ -129,19 +130,19 @@ impl HostPrograms {
         if was_read_for_node
             || is_read_in_place
             || !runs_kafka
-            || !self.record_if_new(target.host, file.source_file, text.as_str())
+            || !self.record_if_new(played.host, file.source_file, text.as_str())
         {
             return;
         }
 
         let rendered = if file.path.ends_with(".service") {
-            units::add_unit(reader, target.setup, file, text)
+            units::add_unit(reader, played.setup, file, text)
         } else {
             text.add_as_rendered_file(&mut reader.sources)
         };
         let script = HostScript {
             file: rendered,
-            folder: self.cluster_folder(target.host),
+            folder: self.cluster_folder(played.host),
             task: None,
             // Nothing proves that the script is ever run.
             may_fail: true,
@@ -156,8 +157,8 @@ impl HostPrograms {
     }
 
     /// Adds a task that runs a tool, with the unedited files of the host that it names, such as that of `--command-config`.
-    fn add_tool_call(&mut self, reader: &mut Reader<'_>, target: PlayedHost<'_>, task: &ToolTask) {
-        let PlayedHost { host, setup } = target;
+    fn add_tool_call(&mut self, reader: &mut Reader<'_>, played: PlayedHost<'_>, task: &ToolTask) {
+        let PlayedHost { host, setup } = played;
         if !self.record_if_new(host, task.place.file, task.line.as_str()) {
             return;
         }

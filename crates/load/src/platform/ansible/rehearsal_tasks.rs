@@ -1,15 +1,44 @@
 //! Simulates commands and file modules in a rehearsal, to follow a cluster id through task results and files to where it is used.
+//!
+//! A *rehearsal* simulates the first run of a playbook on empty machines. A random id gets a [`StandIn`] there, a symbol for its value.
 
 use super::run::{PlaybookRun, TaskContext, TaskHosts};
-use super::task::{self, AnsibleModule, AnsibleTask, TaskCertainty};
+use super::task::{self, AnsibleTask, ModuleKind, TaskCertainty};
 use crate::shared::prelude::*;
 use kraftlint_reading::jinja::{self, JinjaValue, StandIn, StandInKind, TracedText};
+
+/// The modules that a rehearsal simulates.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum RehearsedModule {
+    Command,
+    Slurp,
+    Stat,
+    WriteFile,
+}
+
+impl RehearsedModule {
+    fn recognise(key: &str, _: &JinjaValue) -> Option<RehearsedModule> {
+        match key.rsplit('.').next()? {
+            "command" | "shell" => Some(RehearsedModule::Command),
+            "slurp" => Some(RehearsedModule::Slurp),
+            "stat" => Some(RehearsedModule::Stat),
+            "copy" | "template" | "lineinfile" => Some(RehearsedModule::WriteFile),
+            _ => None,
+        }
+    }
+}
+
+impl ModuleKind for RehearsedModule {
+    fn takes_command_line(self) -> bool {
+        self == RehearsedModule::Command
+    }
+}
 
 /// One round of a task in a rehearsal.
 #[derive(Clone, Copy)]
 struct Round<'r> {
     task_yaml: &'r JinjaValue,
-    task: &'r AnsibleTask<'r>,
+    task: &'r AnsibleTask<'r, RehearsedModule>,
     context: &'r TaskContext,
     /// The host whose variables the task sees.
     host: usize,
@@ -29,7 +58,9 @@ impl PlaybookRun<'_, '_, '_> {
         context: &TaskContext,
     ) -> HashMap<usize, JinjaValue> {
         let mut results = HashMap::default();
-        let Some(task) = &AnsibleTask::parse_with(task_yaml, rehearsed_module) else { return results };
+        let Some(task) = &AnsibleTask::parse_with(task_yaml, RehearsedModule::recognise) else {
+            return results;
+        };
         let Some(place) = task.module_key.place() else { return results };
 
         for &(host, certainty) in hosts {
@@ -59,38 +90,26 @@ impl PlaybookRun<'_, '_, '_> {
         self.render_text(round.host, round.context, round.task.option(names)?)
     }
 
-    /// Simulates one round, and returns its result if that is known.
+    /// Simulates one round. Returns its result for `register`, or `None` if that is unknown.
     fn rehearse_round(&mut self, round: Round<'_>) -> Option<JinjaValue> {
-        if round.task.module != AnsibleModule::Command {
-            return self.rehearse_file_module(round);
+        if round.task.module == RehearsedModule::Command {
+            let output = self.rehearse_command(round)?;
+            let fields = [("stdout_lines", JinjaValue::list([output.clone()])), ("stdout", output)];
+            return Some(finished_result(fields, round.place));
         }
-        let output = self.rehearse_command(round)?;
-        Some(finished_result(
-            [("stdout_lines", JinjaValue::list([output.clone()])), ("stdout", output)],
-            round.place,
-        ))
-    }
 
-    /// Returns the result of `slurp` or `stat`, or stores the file that another module writes.
-    fn rehearse_file_module(&mut self, round: Round<'_>) -> Option<JinjaValue> {
-        let place = round.place;
         let path = self.rehearsal_option(round, &["dest", "path", "src"])?;
         let rehearsal = self.state.rehearsal.as_ref()?;
         let contents = rehearsal.file(round.machine, path.as_str()).cloned();
         let exists = contents.is_some();
-
-        match round.task.module_key.raw_text().rsplit('.').next()? {
+        match round.task.module {
             // The contents are not encoded, because `b64decode` leaves a stand-in as it is.
-            "slurp" => Some(finished_result([("content", contents?)], place)),
-            "stat" => {
+            RehearsedModule::Slurp => Some(finished_result([("content", contents?)], round.place)),
+            RehearsedModule::Stat => {
                 // `meta.properties` is known to be missing until the machine is formatted. Any other file may be there.
-                let is_unformatted = path.as_str().ends_with("meta.properties")
+                let is_known_missing = path.as_str().ends_with("meta.properties")
                     && !rehearsal.commands.contains_key(&round.machine);
-                if !exists && !is_unformatted {
-                    return None;
-                }
-                let stat = dictionary([("exists", JinjaValue::Bool(exists, place))], place);
-                Some(finished_result([("stat", stat)], place))
+                (exists || is_known_missing).then(|| stat_result(exists, round.place))
             }
             _ => {
                 let keeps_file =
@@ -106,6 +125,7 @@ impl PlaybookRun<'_, '_, '_> {
         }
     }
 
+    /// Records the file that `round` writes. Its contents are unknown if the task may be skipped.
     fn store_file(&mut self, round: Round<'_>, path: &str, contents: JinjaValue) {
         let Some(rehearsal) = &mut self.state.rehearsal else { return };
         let is_written = match round.certainty {
@@ -136,25 +156,35 @@ impl PlaybookRun<'_, '_, '_> {
         if let ["cat", path] = *words {
             return rehearsal.file(round.machine, path).cloned();
         }
+        // Ansible skips the command if the file in `creates` exists.
         if creates.as_ref().is_some_and(|path| rehearsal.file(round.machine, path.as_str()).is_some()) {
             return None;
         }
 
         let script = script.without_messages();
-        let has_conditions = script.commands.iter().any(|command| command.is_conditional);
-        if has_conditions || !script.commands.iter().any(prints_random_value) {
-            // A command such as `scp id kafka2:/tmp/id` may change the files that it names on any machine.
-            for path in words.into_iter().filter_map(|word| word.rsplit(':').next()) {
-                rehearsal.files.remove(path);
-            }
-            return None;
+        if always_generates_id(&script) {
+            let is_guarded = creates.is_some() || round.certainty < TaskCertainty::Always;
+            let id = self.generate_id(round, is_guarded)?.to_value(line.place());
+            return self.redirect_output(round, &script, id);
         }
 
-        let is_guarded = creates.is_some() || round.certainty < TaskCertainty::Always;
-        let id = self.generate_id(round, is_guarded)?.to_value(line.place());
+        // Any other command may change the files that it names on any machine, as `scp id kafka2:/tmp/id` does.
+        for path in words.into_iter().filter_map(|word| word.rsplit(':').next()) {
+            rehearsal.files.remove(path);
+        }
+        None
+    }
+
+    /// Stores `output` in the first file to which `script` redirects. Without such a file, returns it as the standard output.
+    fn redirect_output(
+        &mut self,
+        round: Round<'_>,
+        script: &Script,
+        output: JinjaValue,
+    ) -> Option<JinjaValue> {
         let mut redirections = script.commands.iter().flat_map(|command| &command.writes);
-        let Some(file) = redirections.find(|file| file.as_str() != "/dev/null") else { return Some(id) };
-        self.store_file(round, file.as_str(), id);
+        let Some(file) = redirections.find(|file| file.as_str() != "/dev/null") else { return Some(output) };
+        self.store_file(round, file.as_str(), output);
         None
     }
 
@@ -198,13 +228,10 @@ impl PlaybookRun<'_, '_, '_> {
     }
 }
 
-/// Recognises the modules that a rehearsal simulates. All that read or write a file are returned as `Copy`.
-fn rehearsed_module(key: &str, _: &JinjaValue) -> Option<AnsibleModule> {
-    match key.rsplit('.').next()? {
-        "command" | "shell" => Some(AnsibleModule::Command),
-        "stat" | "slurp" | "copy" | "template" | "lineinfile" => Some(AnsibleModule::Copy),
-        _ => None,
-    }
+/// Returns `true` if `script` has no conditions, and runs a command such as `kafka-storage random-uuid`.
+fn always_generates_id(script: &Script) -> bool {
+    !script.commands.iter().any(|command| command.is_conditional)
+        && script.commands.iter().any(prints_random_value)
 }
 
 fn prints_random_value(command: &Command) -> bool {
@@ -215,6 +242,10 @@ fn prints_random_value(command: &Command) -> bool {
 
 fn dictionary<'k>(fields: impl IntoIterator<Item = (&'k str, JinjaValue)>, place: Span) -> JinjaValue {
     JinjaValue::map(fields.into_iter().map(|(key, value)| (JinjaValue::string(key, place), value)))
+}
+
+fn stat_result(exists: bool, place: Span) -> JinjaValue {
+    finished_result([("stat", dictionary([("exists", JinjaValue::Bool(exists, place))], place))], place)
 }
 
 fn skipped_result(place: Span) -> JinjaValue {

@@ -2,12 +2,25 @@
 
 use super::marks::scalars_with_paths;
 use super::run::{PlaybookRun, TaskContext, TaskHosts};
-use super::task::{AnsibleModule, AnsibleTask, TaskCertainty};
+use super::task::{AnsibleTask, ModuleKind, TaskCertainty};
 use crate::shared::files::ansible_delivery::{AnsibleDelivery, DeliveredItem};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::harm;
 use kraftlint_model::diff::node_inputs::TakesEffect;
 use kraftlint_reading::jinja::JinjaValue;
+
+/// The modules that can delete a folder.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum RemovingModule {
+    File,
+    Command,
+}
+
+impl ModuleKind for RemovingModule {
+    fn takes_command_line(self) -> bool {
+        self == RemovingModule::Command
+    }
+}
 
 impl PlaybookRun<'_, '_, '_> {
     /// Records what a task deletes on each of the `hosts` on which it certainly runs.
@@ -26,10 +39,11 @@ impl PlaybookRun<'_, '_, '_> {
 
         for &(host, certainty) in hosts {
             self.for_each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
-                let paths = if task.module == AnsibleModule::Command {
-                    run.paths_removed_by_command(&task, host, context)
-                } else {
-                    run.path_removed_by_file_module(&task, host, context).map(|path| vec![path])
+                let paths = match task.module {
+                    RemovingModule::Command => run.paths_removed_by_command(&task, host, context),
+                    RemovingModule::File => {
+                        run.path_removed_by_file_module(&task, host, context).map(|path| vec![path])
+                    }
                 };
                 if let Some(paths) = paths
                     && certainty == TaskCertainty::Always
@@ -43,7 +57,7 @@ impl PlaybookRun<'_, '_, '_> {
     /// Returns the path of a `file` task with `state: absent`.
     fn path_removed_by_file_module(
         &self,
-        task: &AnsibleTask<'_>,
+        task: &AnsibleTask<'_, RemovingModule>,
         host: usize,
         context: &TaskContext,
     ) -> Option<String> {
@@ -59,7 +73,7 @@ impl PlaybookRun<'_, '_, '_> {
     /// Returns the folders that a command line deletes unconditionally on its own host, or `None` if `creates` guards it.
     fn paths_removed_by_command(
         &self,
-        task: &AnsibleTask<'_>,
+        task: &AnsibleTask<'_, RemovingModule>,
         host: usize,
         context: &TaskContext,
     ) -> Option<Vec<String>> {
@@ -91,14 +105,14 @@ impl PlaybookRun<'_, '_, '_> {
     }
 }
 
-/// Recognises a task whose unevaluated options suggest that it deletes something. The module `file` is returned as `Link`.
-fn removing_module(key: &str, options: &JinjaValue) -> Option<AnsibleModule> {
+/// Recognises a task whose unevaluated options suggest that it deletes something.
+fn removing_module(key: &str, options: &JinjaValue) -> Option<RemovingModule> {
     let mentions =
         |word: &str| scalars_with_paths("", options).iter().any(|(_, leaf)| leaf.raw_text().contains(word));
     match key.rsplit('.').next()? {
         // `state: "{{ data_state }}"` may evaluate to `absent`.
-        "file" if mentions("absent") || mentions("state }}") => Some(AnsibleModule::Link),
-        "command" | "raw" | "shell" if mentions("rm") || mentions("-delete") => Some(AnsibleModule::Command),
+        "file" if mentions("absent") || mentions("state }}") => Some(RemovingModule::File),
+        "command" | "raw" | "shell" if mentions("rm") || mentions("-delete") => Some(RemovingModule::Command),
         _ => None,
     }
 }

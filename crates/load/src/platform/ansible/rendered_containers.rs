@@ -88,6 +88,8 @@ pub(super) fn deployments(
 }
 
 /// Gives a service the contents of the property files and JAAS files in its bind mounts. Anything else on the host is unknown.
+///
+/// So is a file that one of the `edits` changes. Mounted property files are removed from `rendered`.
 fn mount_rendered_files(
     service: &mut ComposeService,
     host: &Host,

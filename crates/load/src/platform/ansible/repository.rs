@@ -28,6 +28,9 @@ pub(super) const TOO_DEEP: BudgetLimit = "it has roles, includes or blocks neste
 /// The cost of looking for a file, in budget steps.
 const STEPS_PER_LOOKUP: usize = 10;
 
+/// How many bytes of a path cost one further step.
+const PATH_BYTES_PER_STEP: usize = 16;
+
 /// The files of a repository as Ansible sees them, with caches that all runs share.
 pub(super) struct AnsibleRepository<'r, 'a> {
     pub(super) reader: &'r mut Reader<'a>,
@@ -54,6 +57,7 @@ pub(super) struct AnsibleRepository<'r, 'a> {
     yaml_cache: HashMap<FileId, JinjaValue>,
     /// The configuration that applies in each folder.
     config_cache: RefCell<HashMap<String, Rc<AnsibleConfig>>>,
+    /// The words that [`AnsibleRepository::uses_word`] looks up.
     used_words: OnceCell<HashSet<String>>,
 }
 
@@ -83,7 +87,7 @@ impl<'r, 'a> AnsibleRepository<'r, 'a> {
     }
 
     pub(super) fn path_kind(&self, name: &str) -> Kind {
-        self.add_steps(STEPS_PER_LOOKUP + name.len() / 16);
+        self.add_steps(STEPS_PER_LOOKUP + name.len() / PATH_BYTES_PER_STEP);
         self.reader.files.kind(name)
     }
 

@@ -6,7 +6,7 @@ use super::config;
 use super::followed::contains_word;
 use super::run::{PlaybookRun, TaskContext};
 use super::setup::HostSetup;
-use super::task::{AnsibleModule, AnsibleTask};
+use super::task::{AnsibleTask, ModuleKind};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::harm;
 use kraftlint_reading::jinja::JinjaValue;
@@ -30,9 +30,9 @@ pub(super) const NEIGHBOUR_WORDS: [&str; 10] = [
 const UNRELATED_SERVICE_WORDS: &str =
     "agent alloy chrony chronyd cron filebeat firewalld haproxy nginx prometheus rsyslog sshd telegraf ufw";
 
-/// The modules that can restart a service, a container or the host.
-const RESTARTING_MODULES: &str = "\
-    docker_compose docker_compose_v2 docker_container podman_container reboot service supervisorctl systemd \
+/// The modules that can restart a service or a container.
+const SERVICE_MODULES: &str = "\
+    docker_compose docker_compose_v2 docker_container podman_container service supervisorctl systemd \
     systemd_service sysvinit";
 
 /// The programs that take a verb such as `restart`, and the names of services.
@@ -51,6 +51,20 @@ pub(super) enum EffectOnKafka {
     RestartsKafka,
 }
 
+/// The kinds of module that can restart Kafka.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum RestartingModule {
+    Command,
+    Reboot,
+    Service,
+}
+
+impl ModuleKind for RestartingModule {
+    fn takes_command_line(self) -> bool {
+        self == RestartingModule::Command
+    }
+}
+
 impl PlaybookRun<'_, '_, '_> {
     /// Returns the effect of a task on Kafka and the place of the task, or `None` if the task leaves Kafka running.
     pub(super) fn effect_on_kafka(
@@ -61,13 +75,13 @@ impl PlaybookRun<'_, '_, '_> {
     ) -> Option<(EffectOnKafka, Span)> {
         let task = AnsibleTask::parse_with(task_yaml, restarting_module)?;
         let (setup, place) = (self.setups.get(host)?, task.module_key.place()?);
-        let effect = if task.module == AnsibleModule::Command {
-            let line = self.command_line(&task, host, context)?;
-            script_effect(setup, &script::parse_words(Text::decoded(line.as_str(), place).slice()))?
-        } else if task.module_key.raw_text().ends_with("reboot") {
-            EffectOnKafka::RestartsKafka
-        } else {
-            self.service_module_effect(&task, setup, host, context)?
+        let effect = match task.module {
+            RestartingModule::Command => {
+                let line = self.command_line(&task, host, context)?;
+                script_effect(setup, &script::parse_words(Text::decoded(line.as_str(), place).slice()))?
+            }
+            RestartingModule::Reboot => EffectOnKafka::RestartsKafka,
+            RestartingModule::Service => self.service_module_effect(&task, setup, host, context)?,
         };
         Some((effect, place))
     }
@@ -75,7 +89,7 @@ impl PlaybookRun<'_, '_, '_> {
     /// Returns the effect of a module such as `systemd` or `docker_container`.
     fn service_module_effect(
         &self,
-        task: &AnsibleTask<'_>,
+        task: &AnsibleTask<'_, RestartingModule>,
         setup: &HostSetup,
         host: usize,
         context: &TaskContext,
@@ -98,11 +112,11 @@ impl PlaybookRun<'_, '_, '_> {
     }
 }
 
-/// Recognises the modules that may restart something: those that run a command as `Command`, and the others as `Opaque`.
-fn restarting_module(key: &str, _: &JinjaValue) -> Option<AnsibleModule> {
+fn restarting_module(key: &str, _: &JinjaValue) -> Option<RestartingModule> {
     match key.rsplit('.').next()? {
-        "command" | "raw" | "script" | "shell" => Some(AnsibleModule::Command),
-        name => contains_word(RESTARTING_MODULES, name).then_some(AnsibleModule::Opaque),
+        "command" | "raw" | "script" | "shell" => Some(RestartingModule::Command),
+        "reboot" => Some(RestartingModule::Reboot),
+        name => contains_word(SERVICE_MODULES, name).then_some(RestartingModule::Service),
     }
 }
 

@@ -10,7 +10,7 @@ use super::inventory::Inventory;
 use super::progress::PlayProgress;
 use super::repository::{AnsibleRepository, MAX_DEPTH, TOO_DEEP};
 use super::setup::HostSetup;
-use super::task::{AnsibleTask, TaskCertainty};
+use super::task::{AnsibleTask, ModuleKind, TaskCertainty};
 pub(super) use super::task_context::TaskContext;
 use super::variables::{PlayVariables, PlaybookState};
 use super::visible_variables::VisibleVariables;
@@ -140,7 +140,7 @@ impl<'u, 'r, 'a> PlaybookRun<'u, 'r, 'a> {
         }
     }
 
-    /// Evaluates a scalar such as `{{ kafka_home }}/config`. Its unknown parts become holes.
+    /// Evaluates a scalar such as `{{ kafka_home }}/config`. Its unknown parts become holes. Returns `None` if `written` has no location.
     pub(super) fn render_text(
         &self,
         host: usize,
@@ -160,7 +160,7 @@ impl<'u, 'r, 'a> PlaybookRun<'u, 'r, 'a> {
     /// Evaluates the command of a `command` or `shell` task. A list in `argv` is joined, with each word in quotes.
     pub(super) fn command_line(
         &self,
-        task: &AnsibleTask<'_>,
+        task: &AnsibleTask<'_, impl ModuleKind>,
         host: usize,
         context: &TaskContext,
     ) -> Option<TracedText> {

@@ -117,7 +117,7 @@ impl HostSetup {
     }
 
     /// Returns how certain it is that a task has put a file at `path`.
-    pub(super) fn has_file(&self, path: &str) -> TaskCertainty {
+    pub(super) fn certainty_of_file(&self, path: &str) -> TaskCertainty {
         match self.files.iter().find(|file| file.path == path) {
             Some(file) => file.certainty,
             None if self.unknown_paths.iter().any(|unknown| unknown == path) => TaskCertainty::OnSomeHosts,

@@ -1,7 +1,8 @@
 //! The parts of one task: its module, its options, its conditions and its loop.
 
+use super::followed;
 pub(super) use super::followed::AnsibleModule;
-use super::{followed, words};
+use super::words::{self, LineSyntax};
 use crate::shared::prelude::*;
 use kraftlint_reading::jinja::{JinjaEvaluator, JinjaValue};
 
@@ -34,9 +35,21 @@ impl TaskCertainty {
     }
 }
 
-/// A task whose module is simulated.
-pub(super) struct AnsibleTask<'t> {
-    pub(super) module: AnsibleModule,
+/// An enum of the modules that one part of the simulation tells apart.
+pub(super) trait ModuleKind: Copy {
+    /// Returns `true` if the module's string argument is a command line, so that a word such as `a=b` in it is not an option.
+    fn takes_command_line(self) -> bool;
+}
+
+impl ModuleKind for AnsibleModule {
+    fn takes_command_line(self) -> bool {
+        self == AnsibleModule::Command
+    }
+}
+
+/// A task whose module is one of those in `M`.
+pub(super) struct AnsibleTask<'t, M = AnsibleModule> {
+    pub(super) module: M,
     /// The key that names the module, such as `ansible.builtin.template`.
     pub(super) module_key: &'t JinjaValue,
     /// The options as a dictionary. A free-form argument, such as the file in `include_tasks: kafka.yml`, has the key `""`.
@@ -49,11 +62,23 @@ impl<'t> AnsibleTask<'t> {
         AnsibleTask::parse_with(task_yaml, followed::parse_module)
     }
 
+    /// Returns `true` if every option and keyword of the task is either simulated or harmless.
+    pub(super) fn is_fully_supported(&self, task_yaml: &JinjaValue) -> bool {
+        let mut keywords =
+            task_yaml.entries().filter(|(key, _)| key.raw_text() != self.module_key.raw_text());
+        self.module.supports_options(&self.options)
+            && keywords.all(|(key, value)| {
+                followed::keyword_support(key.raw_text(), value, Some(self.module)) == Some(true)
+            })
+    }
+}
+
+impl<'t, M: ModuleKind> AnsibleTask<'t, M> {
     /// Parses a task, or returns `None` if `recognise_module` accepts none of its keys with their values.
     pub(super) fn parse_with(
         task_yaml: &'t JinjaValue,
-        recognise_module: impl Fn(&str, &JinjaValue) -> Option<AnsibleModule>,
-    ) -> Option<AnsibleTask<'t>> {
+        recognise_module: impl Fn(&str, &JinjaValue) -> Option<M>,
+    ) -> Option<Self> {
         let (module, key, arguments) = task_yaml
             .entries()
             .find_map(|(key, value)| Some((recognise_module(key.as_str()?, value)?, key, value)))?;
@@ -63,16 +88,6 @@ impl<'t> AnsibleTask<'t> {
             options = args.combine(&options, false);
         }
         Some(AnsibleTask { module, module_key: key, options })
-    }
-
-    /// Returns `true` if every option and keyword of the task is either simulated or harmless.
-    pub(super) fn is_fully_supported(&self, task_yaml: &JinjaValue) -> bool {
-        let mut keywords =
-            task_yaml.entries().filter(|(key, _)| key.raw_text() != self.module_key.raw_text());
-        self.module.supports_options(&self.options)
-            && keywords.all(|(key, value)| {
-                followed::keyword_support(key.raw_text(), value, Some(self.module)) == Some(true)
-            })
     }
 
     /// Returns the unevaluated value of the first of the options `names` that is set and not null.
@@ -89,14 +104,14 @@ impl<'t> AnsibleTask<'t> {
 }
 
 /// Converts the value of the key that names a module to a dictionary of options.
-fn parse_options(module: AnsibleModule, module_key: &JinjaValue, arguments: &JinjaValue) -> JinjaValue {
+fn parse_options(module: impl ModuleKind, module_key: &JinjaValue, arguments: &JinjaValue) -> JinjaValue {
     if matches!(arguments, JinjaValue::Map(_)) {
         return arguments.clone();
     }
     match as_text(arguments) {
-        // The short form is `template: src=a.j2 dest=/etc/a`. In a command, such words belong to the command.
-        Some(line) if module != AnsibleModule::Command => {
-            let words = words::split(line.slice(), true);
+        // The short form is `template: src=a.j2 dest=/etc/a`.
+        Some(line) if !module.takes_command_line() => {
+            let words = words::split(line.slice(), LineSyntax::Task);
             JinjaValue::map(words.into_iter().filter_map(|word| parse_short_option(module_key, word)))
         }
         _ => JinjaValue::map(free_form_option(module_key, arguments.clone())),

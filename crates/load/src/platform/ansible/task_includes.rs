@@ -9,6 +9,12 @@ use crate::shared::prelude::*;
 use kraftlint_reading::jinja::JinjaValue;
 use kraftlint_reading::text::HOLE;
 
+/// How many bytes of a loop item cost one step of the budget.
+const ITEM_BYTES_PER_STEP: usize = 16;
+
+/// How many comparisons of two targets cost one step of the budget.
+const COMPARISONS_PER_STEP: usize = 4;
+
 /// The hosts that go through the included tasks together, because they have the same loop item in the same round.
 struct IncludeRound {
     context: TaskContext,
@@ -68,7 +74,7 @@ impl PlaybookRun<'_, '_, '_> {
             self.for_each_round(task_yaml, (host, certainty), context, |run, context, certainty| {
                 let item = loop_item_as_json(include, context);
                 round_number += 1;
-                run.budget.spend_steps(item.len() / 16);
+                run.budget.spend_steps(item.len() / ITEM_BYTES_PER_STEP);
 
                 let index = *index_by_item.entry((round_number, item)).or_insert(rounds.len());
                 if index == rounds.len() {
@@ -95,7 +101,7 @@ impl PlaybookRun<'_, '_, '_> {
     ) {
         let mut hosts_by_target: Vec<(IncludeTarget, Vec<_>)> = Vec::new();
         for &(host, certainty) in hosts {
-            if !self.spend(STEPS_PER_ROUND + hosts_by_target.len() / 4) {
+            if !self.spend(STEPS_PER_ROUND + hosts_by_target.len() / COMPARISONS_PER_STEP) {
                 return;
             }
             let target = self.include_target(include, host, context);

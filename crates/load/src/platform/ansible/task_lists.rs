@@ -7,6 +7,9 @@ use crate::shared::prelude::*;
 use kraftlint_reading::jinja::JinjaValue;
 use kraftlint_reading::text::HOLE;
 
+/// How many units of the size of a task's YAML cost one step of the budget.
+const TASK_SIZE_PER_STEP: usize = 4;
+
 impl PlaybookRun<'_, '_, '_> {
     /// Simulates a role after its dependencies. `tasks_from` names the file in its folder `tasks`, usually `main`.
     pub(super) fn run_role(
@@ -60,7 +63,7 @@ impl PlaybookRun<'_, '_, '_> {
     /// Simulates a list of tasks, each for those `hosts` that have not left the play or the role.
     pub(super) fn run_tasks(&mut self, tasks: Option<&JinjaValue>, hosts: &TaskHosts, context: &TaskContext) {
         for task in tasks.into_iter().flat_map(JinjaValue::as_list) {
-            if !self.spend_on_start(hosts.len() + task.size() / 4, context) {
+            if !self.spend_on_start(hosts.len() + task.size() / TASK_SIZE_PER_STEP, context) {
                 return;
             }
             let remaining_hosts = self.progress.remaining_hosts(hosts);

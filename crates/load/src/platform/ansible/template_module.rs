@@ -10,6 +10,9 @@ use crate::shared::prelude::*;
 use kraftlint_reading::jinja::{JinjaValue, RenderedTemplate, TracedText};
 use kraftlint_reading::source::TemplateOptions;
 
+/// How many bytes of a source file cost one step of the budget.
+const TEMPLATE_BYTES_PER_STEP: usize = 64;
+
 /// What a task writes.
 struct Payload {
     /// The file that has the text: the `src` of the task, or the task's own file for `content`.
@@ -33,6 +36,7 @@ impl PlaybookRun<'_, '_, '_> {
         if round.certainty == TaskCertainty::Never {
             return;
         }
+        // With `remote_src`, the source is on the host. A handler, or a play for unknown hosts, may or may not write the file.
         if round.certainty == TaskCertainty::Unfollowed
             || self.bool_option(round, "remote_src", false) != Some(false)
         {
@@ -51,7 +55,7 @@ impl PlaybookRun<'_, '_, '_> {
     /// Returns whether `force` lets the task write to `path`. With `force: false`, an existing file is left as it is.
     fn certainty_of_writing(&self, round: TaskRound<'_>, path: &str) -> TaskCertainty {
         let Some(setup) = self.setups.get(round.host) else { return TaskCertainty::Never };
-        let is_new = setup.has_file(path).opposite();
+        let is_new = setup.certainty_of_file(path).opposite();
         match self.bool_option(round, "force", true) {
             Some(true) => TaskCertainty::Always,
             Some(false) => is_new,
@@ -97,7 +101,7 @@ impl PlaybookRun<'_, '_, '_> {
             self.mark_as_template(round, file);
         }
         let source = self.repository.reader.sources.file(file);
-        if !self.spend(source.bytes().len() / 64) {
+        if !self.spend(source.bytes().len() / TEMPLATE_BYTES_PER_STEP) {
             return None;
         }
         let is_relevant = may_be_for_node(name, path, source.bytes())

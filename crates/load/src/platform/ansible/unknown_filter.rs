@@ -13,8 +13,8 @@ pub(super) fn find(sources: &Sources, results: &[PlaybookResult]) -> Option<Unre
     let (place, filter) = server_files.find_map(|file| file.contents.as_ref()?.unknown_filter.as_ref())?;
 
     let reason = format!("kraftlint cannot evaluate its filter {filter}");
-    let form = UnreadKind::NotRendered { input_kind: "Jinja template", reason, inputs: Vec::new() };
-    Some(UnreadDeployment { span: sources.origin(*place), kind: form })
+    let kind = UnreadKind::NotRendered { input_kind: "Jinja template", reason, inputs: Vec::new() };
+    Some(UnreadDeployment { span: sources.origin(*place), kind })
 }
 
 /// Returns `true` for a path such as `server.properties`. The name must decide, because the filter may hide all lines of the file.

@@ -123,6 +123,7 @@ pub(super) fn make_inventory(
 
 /// Keeps only the nodes that peers on other hosts must reach through a barrier: a firewall, or the published ports of a container.
 ///
+/// The node must also be written for several hosts, and be the only possible controller on its host.
 /// Any other node can be checked just as well from its template or its task, without making up a host.
 pub(super) fn retain_nodes_behind_barriers(results: &mut [PlaybookResult]) {
     let has_firewall =

@@ -1,4 +1,6 @@
 //! Looks up a variable for a task on a host, by Ansible's order of precedence, including the magic variables that Ansible adds.
+//!
+//! In a *rehearsal*, which simulates the first run to compare cluster ids, some unknown values are replaced with a [`StandIn`] symbol.
 
 use super::data;
 use super::rehearsal::{self, Rehearsal};
@@ -10,6 +12,9 @@ use crate::shared::prelude::*;
 use kraftlint_reading::budget::Budget;
 use kraftlint_reading::jinja::{JinjaScope, JinjaValue, StandIn, StandInKind, TracedText};
 use kraftlint_reading::text::HOLE;
+
+/// How many layers or assignments can be searched for one step of the budget.
+const LOOKUPS_PER_STEP: usize = 4;
 
 /// All variables that one task sees on one host.
 pub(super) struct VisibleVariables<'v> {
@@ -39,7 +44,7 @@ impl JinjaScope for VisibleVariables<'_> {
                 Layers { above_facts: &self.task.parameters, below_facts: &self.layers_below_facts(host) }
             }
         };
-        if !self.budget.spend_steps(1 + layers.count() / 4) {
+        if !self.budget.spend_steps(1 + layers.count() / LOOKUPS_PER_STEP) {
             return JinjaValue::Unknown;
         }
         if let Some(value) = self.defined_value(host, &layers, name) {
@@ -48,6 +53,7 @@ impl JinjaScope for VisibleVariables<'_> {
 
         match name {
             "ansible_managed" => TracedText::hole(host.name.place()).into(),
+            // The address defaults to the variable's old spelling, and then to the name of the host.
             "ansible_host" if hostvars_host.is_none() => match self.variable(None, "ansible_ssh_host") {
                 JinjaValue::Undefined => host.name.clone().into(),
                 address => address,
@@ -130,7 +136,7 @@ impl VisibleVariables<'_> {
     /// Returns the unevaluated values that an unknown variable may have. `kraftlint plan` must notice if one of them changes.
     pub(super) fn possible_values(&self, name: &str) -> Vec<JinjaValue> {
         let Some(host) = self.state.hosts.get(self.host) else { return Vec::new() };
-        self.budget.spend_steps(host.fact_assignments.len() / 4);
+        self.budget.spend_steps(host.fact_assignments.len() / LOOKUPS_PER_STEP);
         let assignments = host.fact_assignments.iter().filter(|(fact, _)| fact == name);
         let mut values = Vec::from_iter(assignments.map(|(_, value)| value.clone()));
 

@@ -15,8 +15,8 @@ use kraftlint_reading::jinja::{self, TracedText};
 /// Returns the nodes of all inventories. If there is no inventory, the file names in `host_vars` are taken as the hosts.
 pub(super) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> AnsibleResults {
     let mut inventory_files = inventories::find_inventory_files(reader, candidates);
-    let unused = inventory_files.iter().map(|file| file.anchor).collect();
-    let mut results = AnsibleResults { unused_inventories: unused, ..AnsibleResults::default() };
+    let unused_inventories = inventory_files.iter().map(|file| file.anchor).collect();
+    let mut results = AnsibleResults { unused_inventories, ..AnsibleResults::default() };
     inventory_files.retain(|file| {
         let name = reader.sources.name(file.anchor.file);
         !is_test_file(reader, name) && !jinja::has_jinja_extension(name)
@@ -47,7 +47,7 @@ pub(super) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
     let project = AnsibleProject { all_playbooks, node_playbooks, other_playbooks, firewall_scripts };
 
     let mut inventories = inventory_folders::read_inventories(repository, &inventory_files);
-    // If this budget runs out, the templates are checked without hosts, and KL903 says so.
+    // If this budget runs out, the templates are checked without hosts, and rule KL903 tells the user so.
     let guess_budget = Budget::for_guesses();
     for (folder, hosts) in &host_vars {
         inventories.extend(likely_hosts::substitute_inventory(folder, "all", hosts, &guess_budget));

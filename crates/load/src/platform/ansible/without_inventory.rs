@@ -45,13 +45,14 @@ pub(super) fn read(
     }
     node_playbooks.extend(role_playbooks.iter().map(String::as_str));
 
-    // If this budget runs out, the templates are checked without their tasks, and KL903 says so.
+    // If this budget runs out, the templates are checked without their tasks, and rule KL903 tells the user so.
     let budget = &Budget::for_guesses();
     for (folder, folder_playbooks) in playbooks_by_folder {
-        let below =
+        let playbooks_below =
             Vec::from_iter(node_playbooks.iter().copied().filter(|file| path::is_below(file, folder)));
         let outcome = budget.run_part(|| {
-            let inventory = unlisted_hosts::make_inventory(repository, folder, &below, &expected, budget)?;
+            let inventory =
+                unlisted_hosts::make_inventory(repository, folder, &playbooks_below, &expected, budget)?;
             let playbooks = [folder_playbooks.as_slice(), &other_playbooks].concat();
             let mut runner = PlaybookRunner { repository, inventory: &inventory, folder, budget };
             Some((runner.run_playbooks(&playbooks, None), inventory))

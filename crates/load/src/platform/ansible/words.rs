@@ -2,15 +2,23 @@
 
 use crate::shared::prelude::*;
 
+/// The kind of line that is split into words.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum LineSyntax {
+    /// A line of an INI inventory, where `#` starts a comment.
+    Inventory,
+    /// The short form of a task, where a Jinja tag such as `{{ a }}` keeps a word together.
+    Task,
+}
+
 /// Returns the lines of a file. As in Python and YAML, a lone CR also ends a line.
 pub(super) fn lines(text: &Text) -> impl Iterator<Item = Slice<'_>> {
     text.slice().split(b'\n').flat_map(|line| line.split(b'\r'))
 }
 
 /// Returns the words of a line. Quotes keep a word together.
-///
-/// If the line `is_task`, Jinja tags such as `{{ a }}` do so too. Otherwise it is from an inventory, where `#` starts a comment.
-pub(super) fn split(line: Slice<'_>, is_task: bool) -> Vec<Slice<'_>> {
+pub(super) fn split(line: Slice<'_>, syntax: LineSyntax) -> Vec<Slice<'_>> {
+    let is_task = syntax == LineSyntax::Task;
     let mut words = Vec::new();
     let (mut word_start, mut open_quote, mut open_tags) = (0, None, 0_usize);
     let bytes = line.as_str().as_bytes();
@@ -22,7 +30,7 @@ pub(super) fn split(line: Slice<'_>, is_task: bool) -> Vec<Slice<'_>> {
             _ if open_quote == Some(*byte) => open_quote = None,
             _ if open_quote.is_some() => {}
             (b'"' | b'\'', _) => open_quote = Some(*byte),
-            (b'#', _) if !is_task => return split(line.range(0..index), is_task),
+            (b'#', _) if !is_task => return split(line.range(0..index), syntax),
             _ if byte.is_ascii_whitespace() => {
                 words.push(line.range(word_start..index));
                 word_start = index + 1;

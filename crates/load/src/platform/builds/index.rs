@@ -44,14 +44,14 @@ impl ImageBuilds {
         model: &Model,
         candidates: &[(Candidate, FileId)],
         image_names: &HashSet<String>,
-        by_folder: InferFromFolderName,
+        infer_from_folder: InferFromFolderName,
     ) -> ImageBuilds {
         if image_names.is_empty() {
             return ImageBuilds::default();
         }
 
         let declared = declared_builds(reader, image_names);
-        let recipes = all_recipes(reader, model, candidates, by_folder);
+        let recipes = all_recipes(reader, model, candidates, infer_from_folder);
         let service_builds = model.processes().filter_map(|(_, process)| process.build.as_deref());
         let all_builds = recipes.iter().map(|recipe| &recipe.build).chain(service_builds);
         let used_dockerfiles = all_builds.filter_map(ServiceBuild::dockerfile_path).collect();
@@ -82,7 +82,10 @@ impl ImageBuilds {
         self.with_kafka.contains_key(name) || self.without_kafka.contains_key(name)
     }
 
-    /// Returns the build of an image that Docker runs in `folder`. The repository and the tag must match.
+    /// Returns the build of an image that Docker runs in `folder`. A Dockerfile that the user has declared for the image wins.
+    ///
+    /// Otherwise the repository and the tag must match, and better than for any build without Kafka. An image has no such build if it is
+    /// official, is pinned by a digest, has an unknown name, or has its family declared under `[images]`.
     pub(crate) fn for_container(
         &self,
         image: &str,
@@ -197,7 +200,7 @@ fn all_recipes(
     reader: &Reader<'_>,
     model: &Model,
     candidates: &[(Candidate, FileId)],
-    by_folder: InferFromFolderName,
+    infer_from_folder: InferFromFolderName,
 ) -> Vec<ImageRecipe> {
     let mut recipes =
         Vec::from_iter(model.processes().filter_map(|(_, process)| recipes::from_service(process)));
@@ -207,7 +210,7 @@ fn all_recipes(
             recipes.extend(recipes::in_file(reader, candidate.role, *file));
         }
     }
-    if by_folder == InferFromFolderName::Yes {
+    if infer_from_folder == InferFromFolderName::Yes {
         let used: HashSet<String> =
             recipes.iter().filter_map(|recipe| recipe.build.dockerfile_path()).collect();
         let unused = dockerfiles.iter().filter(|file| !used.contains(*file));

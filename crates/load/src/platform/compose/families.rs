@@ -23,12 +23,13 @@ pub(super) fn find(projects: &[StartedProject]) -> Vec<Vec<usize>> {
     let mut related = DisjointSets::new(projects.len());
     let mut members = Vec::new();
     for users in users_by_node.into_values() {
-        // `host1/.env` and `host2/.env` may name the same compose files. Projects with different homes then stay apart.
-        let has_several_homes = distinct(users.iter().filter_map(|(_, home)| *home)).len() > 1;
-        let mut first_by_home = HashMap::default();
-        for (index, home) in users {
-            let home = if has_several_homes { home } else { None };
-            related.join(index, *first_by_home.entry(home).or_insert(index));
+        // `host1/.env` and `host2/.env` may name the same compose files. Projects started in different folders then stay apart.
+        let has_several_start_folders =
+            distinct(users.iter().filter_map(|(_, start_folder)| *start_folder)).len() > 1;
+        let mut first_by_start_folder = HashMap::default();
+        for (index, start_folder) in users {
+            let start_folder = if has_several_start_folders { start_folder } else { None };
+            related.join(index, *first_by_start_folder.entry(start_folder).or_insert(index));
             members.push(index);
         }
     }

@@ -60,8 +60,8 @@ fn host_candidate(
     }
 
     let word_for_file = |file: FileId| stages::distinguishing_word(sources.name(file), &start.folder);
-    let mut own_files = shared_files.distinguishing_files(sources, &start);
-    let name = match take_identity_file(&started.project, &mut own_files).map(word_for_file) {
+    let mut distinguishing_files = shared_files.distinguishing_files(sources, &start);
+    let name = match take_identity_file(&started.project, &mut distinguishing_files).map(word_for_file) {
         Some(word) if !word.is_empty() => word,
         _ => {
             let id = share.node_ids.first().and_then(|id| id.parse::<u32>().ok());
@@ -69,7 +69,7 @@ fn host_candidate(
         }
     };
 
-    let variant_words = own_files.into_iter().map(word_for_file).chain(stage_of_command(&start));
+    let variant_words = distinguishing_files.into_iter().map(word_for_file).chain(stage_of_command(&start));
     Some(HostCandidate { index, share, name, variant: Vec::from_iter(variant_words).join("-") })
 }
 

@@ -122,8 +122,8 @@ fn add_deployment(
     blame_missing_env_file(&mut project, &starts);
 
     if let Some(stage) = stage {
-        let first = *first_by_family.entry(family).or_insert(deployment);
-        stages.by_project.insert(deployment, Stage { first_project: first, ..stage });
+        let first_project = *first_by_family.entry(family).or_insert(deployment);
+        stages.by_project.insert(deployment, Stage { first_project, ..stage });
     }
     if let Some(earlier) = earlier {
         stages.earlier_projects.insert(deployment, earlier);

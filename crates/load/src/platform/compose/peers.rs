@@ -20,14 +20,14 @@ struct MissingStage {
     /// The index of the project that lacks the stage.
     index: usize,
     name: String,
-    basis: StartEvidence,
+    evidence: StartEvidence,
     kind: StageKind,
 }
 
 /// Appends a copy of each project for each stage that only its peers have.
 pub(super) fn add_missing_stages(reader: &mut Reader<'_>, projects: &mut Vec<StartedProject>) {
     let budget = Budget::default();
-    for MissingStage { index, name, basis, kind } in find_missing_stages(projects, &budget) {
+    for MissingStage { index, name, evidence, kind } in find_missing_stages(projects, &budget) {
         let Some(original) = projects.get_mut(index) else { continue };
         if !budget.spend_bytes(original.project.services.len() * BYTES_PER_SERVICE) {
             continue;
@@ -45,7 +45,7 @@ pub(super) fn add_missing_stages(reader: &mut Reader<'_>, projects: &mut Vec<Sta
         copy.starts.all.clear();
         copy.earlier =
             original.earlier.map(|project| earlier::sibling_stage(reader, project, &name).unwrap_or(project));
-        copy.stage = original.stage.clone().map(|stage| Stage { name, evidence: basis, kind, ..stage });
+        copy.stage = original.stage.clone().map(|stage| Stage { name, evidence, kind, ..stage });
         copy.family = original.family;
         projects.push(copy);
     }
@@ -112,7 +112,7 @@ impl PeerCandidate<'_> {
         MissingStage {
             index: receiver.index,
             name: self.stage_name(),
-            basis: self.started.starts.strongest_evidence(),
+            evidence: self.started.starts.strongest_evidence(),
             kind: self.started.stage.as_ref().map(|stage| stage.kind).unwrap_or_default(),
         }
     }

@@ -70,8 +70,9 @@ fn find_plain_starts(reader: &Reader<'_>, projects: &[StartedProject]) -> Vec<Pl
     projects_by_files.into_values().filter_map(|group| plain_start(reader, &group, &calls)).collect()
 }
 
-/// Returns the start of the first project in `group`, without the variables that all projects in it override. Returns `None` if there
-/// are no such variables. `group` has the index of each project, too.
+/// Returns the start of the first project in `group`, without the variables that all projects in it override.
+///
+/// Returns `None` if no such variable has a value in `.env` or a default, or if a project is for one host. `group` also has the indices.
 fn plain_start(
     reader: &Reader<'_>,
     group: &[(usize, &StartedProject)],

@@ -19,6 +19,7 @@ const GENERIC_WORDS: [&str; 7] = ["", "compose", "docker", "env", "sh", "yaml", 
 pub(super) fn assign_stages(sources: &Sources, projects: &mut [StartedProject], family: &[usize]) {
     let members = || family.iter().filter_map(|index| projects.get(*index));
     let shared_files = SharedProjectFiles::new(sources, members());
+    // With only `compose.yml` alone and with one overlay, the start with the overlay is the main one, and gets the empty name.
     let is_base_and_one_overlay = family.len() == 2
         && members().any(|member| member.starts.strongest_evidence() == StartEvidence::BaseAlone)
         && members().all(|member| !member.start_with_all_files().has_env_files_or_variables());
@@ -29,10 +30,10 @@ pub(super) fn assign_stages(sources: &Sources, projects: &mut [StartedProject], 
     for index in family {
         let Some(member) = projects.get_mut(*index) else { continue };
         let start = member.main_start();
-        let basis = member.starts.strongest_evidence();
+        let evidence = member.starts.strongest_evidence();
         let own_files = shared_files.distinguishing_files(sources, &start);
 
-        let name = match (&member.env_stage_name, basis) {
+        let name = match (&member.env_stage_name, evidence) {
             (Some(name), _) => name.clone(),
             (_, StartEvidence::User) => String::new(),
             (_, StartEvidence::BaseAlone) if is_base_and_one_overlay => BASE_ONLY_STAGE.to_owned(),
@@ -46,14 +47,11 @@ pub(super) fn assign_stages(sources: &Sources, projects: &mut [StartedProject], 
         } else {
             StageKind::Ordinary
         };
-        let own_file = own_files.last().copied().or(start.variables.last().map(|(name, _)| name.file()));
+        let distinguishing_file =
+            own_files.last().copied().or(start.variables.last().map(|(name, _)| name.file()));
 
-        member.stage = Some(Stage {
-            distinguishing_file: own_file,
-            evidence: basis,
-            kind,
-            ..ordinary_stage(sources, name, &start)
-        });
+        member.stage =
+            Some(Stage { distinguishing_file, evidence, kind, ..ordinary_stage(sources, name, &start) });
         member.family = family.first().copied().unwrap_or_default();
     }
 }
@@ -83,6 +81,7 @@ fn candidate_names(sources: &Sources, start: &ComposeStart, own_files: &[FileId]
         || (start.variables.is_empty() && own_files.iter().all(is_found_by_compose));
     let is_assumed_base = start.is_assumed && start.evidence != StartEvidence::Rival && stage_word.is_none();
 
+    // The start that people get by default prefers the empty name, so that its nodes have no prefix.
     let mut names = Vec::new();
     if is_plain_up || is_assumed_base {
         names.push(String::new());

@@ -15,12 +15,9 @@ pub(super) fn used_by(reader: &Reader<'_>, file: FileId, services: &[ComposeServ
                 continue;
             }
             // Docker's default network does not resolve container names, unless the containers are linked or connected.
-            let shared = attachment.name != DEFAULT_NETWORK
+            let is_shared = attachment.name != DEFAULT_NETWORK
                 || reader.code_contains(file, &["--link", "network connect"]);
-            networks.push(ComposeNetwork {
-                is_shared: shared,
-                ..new_network(&attachment.name, service.name.span())
-            });
+            networks.push(ComposeNetwork { is_shared, ..new_network(&attachment.name, service.name.span()) });
         }
     }
     networks

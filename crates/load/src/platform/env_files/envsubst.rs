@@ -28,15 +28,15 @@ pub(super) fn render_node(
     environment.substitute_values(&mut properties);
     let variable_key = remove_variable_keys(&mut properties);
 
-    // The name and the folder are left empty, because `on_host` places the node.
-    let (name, folder, is_alone) = ("", "", false);
+    // The name and the folder are left empty, because `place_on_host` places the node.
+    let (name, folder, is_used_verbatim) = ("", "", false);
     let node = standalone::build_node(
         template,
         name,
         folder,
         &properties,
         reader.options_of_file(template).default_versions(),
-        is_alone,
+        is_used_verbatim,
     );
     let mut node = standalone::place_on_host(reader, node, &Arc::new(target.host), None);
     node.files.extend(&environment.files);

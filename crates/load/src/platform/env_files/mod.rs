@@ -38,7 +38,7 @@ pub(super) fn read_per_target(
         return TemplatedMachines::default();
     }
 
-    let runnable_projects = projects.len();
+    let runnable_project_count = projects.len();
     for project in sourced::compose_templates(reader, projects, &envsubst_scripts) {
         projects.push(StartedProject::new(project, ComposeStarts::default()));
     }
@@ -48,9 +48,9 @@ pub(super) fn read_per_target(
 
     let mut expansion = Expansion {
         candidates,
-        runnable_projects,
+        runnable_project_count,
         // A file such as `compose.yml.tpl` never runs as it is.
-        replaced: HashSet::from_iter(runnable_projects..projects.len()),
+        replaced: HashSet::from_iter(runnable_project_count..projects.len()),
         projects,
         budget: Budget::shared_by(files_by_template.len()),
         machines: TemplatedMachines::default(),
@@ -107,7 +107,7 @@ struct Expansion<'a> {
     candidates: &'a [(Candidate, FileId)],
     projects: &'a mut Vec<StartedProject>,
     /// The number of projects before those from files such as `compose.yml.tpl` were appended.
-    runnable_projects: usize,
+    runnable_project_count: usize,
     /// The indices of the projects that their hosts or stages replace.
     replaced: HashSet<usize>,
     budget: Budget,
@@ -132,7 +132,7 @@ impl Expansion<'_> {
         };
 
         let targets = open_targets(reader, template, env_files);
-        if group.iter().any(|index| *index >= self.runnable_projects) && !targets.is_empty() {
+        if group.iter().any(|index| *index >= self.runnable_project_count) && !targets.is_empty() {
             reader.log.note(&template.path, true, "a template, filled in for each host");
         }
 

@@ -233,6 +233,8 @@ fn read_stage(
 }
 
 /// Returns `true` if `original` is also started without the env file of the stage `target`.
+///
+/// It is if it has env files of its own. It also is if it has default values, unless it is only a guess with the overlay of that stage.
 fn also_runs_without_stage(reader: &Reader<'_>, original: &StartedProject, target: &EnvTarget) -> bool {
     let is_same_stage = original.starts.strongest_evidence().is_guess()
         && has_overlay_for(&reader.sources, &original.project, target);

@@ -51,8 +51,8 @@ impl LaunchedProjects {
         let name = sources.name(first);
         self.by_file.insert(name.to_owned(), first);
 
-        if let (Some(home), None) = (&project.start_folder, &project.host) {
-            self.by_folder.insert(home.clone(), first);
+        if let (Some(start_folder), None) = (&project.start_folder, &project.host) {
+            self.by_folder.insert(start_folder.clone(), first);
         } else if compose::is_default_file(path::file_name(name)) {
             self.by_folder.entry(path::parent(name).to_owned()).or_insert(first);
         }

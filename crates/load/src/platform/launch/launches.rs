@@ -113,6 +113,7 @@ impl<'r> LaunchBuilder<'r> {
         ups: &[Up<'r>],
     ) -> ProjectLaunch {
         let env_file = host_env_file(reader, project);
+        // A stage or host with known starts owns exactly their commands. Otherwise the `--env-file` of a command says which host it is for.
         let is_matched_by_starts =
             stage.name.is_some() || (project.host.is_some() && !stage.starts.is_empty());
         let host_env_files = &self.host_env_files;
@@ -125,21 +126,22 @@ impl<'r> LaunchBuilder<'r> {
                 None => !call.options.env_files.iter().any(|file| host_env_files.contains(file)),
             }
         };
-        let own_calls = Vec::from_iter(ups.iter().map(|up| up.call).filter(|call| starts_project(call)));
+        let project_calls = Vec::from_iter(ups.iter().map(|up| up.call).filter(|call| starts_project(call)));
 
+        // The key identifies the launch across revisions, so a project keeps that of its predecessor.
         let key = stage.earlier_key.unwrap_or_else(|| {
             let host_folder = project.host.as_ref().map(|host| host.folder.as_str());
             let variant = stage.name.as_deref().or(env_file.as_deref()).or(host_folder).unwrap_or_default();
             format!("{} {variant}", reader.sources.name(first_file))
         });
-        let options = effective_options(reader, &own_calls, self.earlier_by_key.get(key.as_str()).copied());
+        let options =
+            effective_options(reader, &project_calls, self.earlier_by_key.get(key.as_str()).copied());
         if let Some(name) = &options.name {
             reread::rename_project(reader, project, stage.starts.first(), name);
         }
 
-        let own_commands = own_calls.iter().map(|call| call.place).collect();
-        let mut launch =
-            ProjectLaunch { key, options, up_commands: own_commands, ..ProjectLaunch::default() };
+        let up_commands = project_calls.iter().map(|call| call.place).collect();
+        let mut launch = ProjectLaunch { key, options, up_commands, ..ProjectLaunch::default() };
         if reader.options.is_compared {
             for up in ups {
                 let cache_entry = self.disks_cache.entry((project.files.clone(), &up.call.options));
@@ -163,13 +165,18 @@ fn read_disks(
     if budget.spend_steps(bytes) { reread::mounted_disks(reader, project, options) } else { Arc::default() }
 }
 
-fn launch_command(reader: &Reader<'_>, up: Up<'_>, disks: &Arc<MountedDisks>, is_own: bool) -> LaunchCommand {
+fn launch_command(
+    reader: &Reader<'_>,
+    up: Up<'_>,
+    disks: &Arc<MountedDisks>,
+    is_for_this_project: bool,
+) -> LaunchCommand {
     LaunchCommand {
         routine: up.routine.key(&reader.sources),
         place: up.call.place,
         options: up.call.options.clone(),
         written_options: up.call.options_text.clone(),
-        is_for_this_project: is_own,
+        is_for_this_project,
         unread_env_files: reread::missing_env_files(reader, &up.call.options),
         disks: Arc::clone(disks),
     }

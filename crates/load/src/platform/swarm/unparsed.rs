@@ -46,7 +46,7 @@ pub(super) fn find_deploys(
         let gets_files_unchanged = is_certain && !line.contains("<(");
 
         for deployment in projects_with_files(reader, model, &paths) {
-            let compose_only = match model.deployments.get(deployment) {
+            let unsupported_parts = match model.deployments.get(deployment) {
                 Some(project) if gets_files_unchanged => {
                     compose_only::unedited_parts(reader, &project.files, code)
                 }
@@ -56,7 +56,7 @@ pub(super) fn find_deploys(
                 span,
                 verb: span,
                 is_certain,
-                unsupported_parts: compose_only,
+                unsupported_parts,
                 unedited_config: None,
                 ignored_options: Vec::new(),
                 name: None,

@@ -1,4 +1,6 @@
 //! Turns one iteration of a task into the items that a plan compares: the files that it writes, and digests of its options.
+//!
+//! To *mark* a value is to record its digest, by which a plan notices a change without showing the value.
 
 use super::generic_task::GenericModuleTask;
 use crate::platform::ansible::handlers::TaskPayload;
@@ -14,7 +16,7 @@ use kraftlint_reading::jinja::{JinjaValue, RenderedTemplate};
 use kraftlint_reading::text::HOLE;
 
 /// The options of a task that writes a file which are not digested: the file itself is compared, or they do not change it.
-const UNMARKED_FILE_OPTIONS: [&str; 5] = ["src", "dest", "content", "backup", "validate"];
+const UNDIGESTED_FILE_OPTIONS: [&str; 5] = ["src", "dest", "content", "backup", "validate"];
 
 /// Returns the items for one iteration of `task` on `host`, in which it transfers `payload`.
 pub(super) fn delivered_items(
@@ -73,7 +75,7 @@ fn mark_options(
         builder.mark_holes_in_value(task.options);
     } else if writes_file {
         let options =
-            task.options.entries().filter(|(key, _)| !UNMARKED_FILE_OPTIONS.contains(&key.raw_text()));
+            task.options.entries().filter(|(key, _)| !UNDIGESTED_FILE_OPTIONS.contains(&key.raw_text()));
         builder.mark_value("", &JinjaValue::map(options.cloned()));
         if let Some(dest) = task.options.get("dest") {
             builder.mark_holes_in_value(dest);

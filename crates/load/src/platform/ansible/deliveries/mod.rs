@@ -108,6 +108,7 @@ impl PlaybookRun<'_, '_, '_> {
             TaskWords { options: task.lowercase_text(), role_name: path::file_name(role).to_lowercase() };
         let is_for_kafka =
             !words.is_neighbour_role() && (words.mention_any(&KAFKA_WORDS) || task.module == "mount");
+        // A task outside any role has no role name to judge by, so it may affect the node.
         let may_affect_node = is_for_kafka
             || role.is_empty()
             || words.mention_any(&TLS_WORDS)

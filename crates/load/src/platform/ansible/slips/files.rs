@@ -75,10 +75,9 @@ fn ini_file_mistakes(sources: &Sources, file: FileId) -> Vec<TemplateMistake> {
 
     // Ansible reads a byte order mark and the `[group]` after it as the name of a host.
     if source.content().byte_order_mark_len() > 0 && source.content().body().starts_with('[') {
-        let mistake =
-            TemplateMistakeKind::Ini("it starts with a byte order mark; save it as UTF-8 without one");
+        let kind = TemplateMistakeKind::Ini("it starts with a byte order mark; save it as UTF-8 without one");
         let end = source.as_str().find(char::is_whitespace).unwrap_or(source.bytes().len());
-        return vec![TemplateMistake { span: Span::new(file, 0..end), kind: mistake }];
+        return vec![TemplateMistake { span: Span::new(file, 0..end), kind }];
     }
     ini::find_mistakes(&script::text_of(file, source.as_str()))
 }
@@ -112,9 +111,8 @@ fn utf16_mistake(sources: &Sources, file: FileId) -> Option<TemplateMistake> {
 fn second_document_mistake(tree: &YamlTree) -> Option<TemplateMistake> {
     let second_document = tree.span(*tree.documents().get(1)?);
     let start = tree.source().get(..second_document.range().start)?.rfind("\n---")? + 1;
-    let mistake =
-        TemplateMistakeKind::Yaml("a file may only have one document; remove this `---`".to_owned());
-    Some(TemplateMistake { span: Span::new(tree.file(), start..start + "---".len()), kind: mistake })
+    let kind = TemplateMistakeKind::Yaml("a file may only have one document; remove this `---`".to_owned());
+    Some(TemplateMistake { span: Span::new(tree.file(), start..start + "---".len()), kind })
 }
 
 /// Hides the secrets in the files that have `mistakes`, line by line.

@@ -1,7 +1,7 @@
 //! Finds mistakes in an INI inventory: syntax errors, conflicting variables and misspelt group names.
 
 use crate::platform::ansible::ini::{InventorySection, parse_header};
-use crate::platform::ansible::words;
+use crate::platform::ansible::words::{self, LineSyntax};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::spelling;
 use kraftlint_model::deployments::template_mistakes::{NameKind, TemplateMistake, TemplateMistakeKind};
@@ -56,7 +56,7 @@ struct Assignment<'t> {
 
 impl<'t> Checker<'t> {
     fn check_line(&mut self, line: Slice<'t>) -> Result<(), TemplateMistake> {
-        let line_words = words::split(line, false);
+        let line_words = words::split(line, LineSyntax::Inventory);
         let Some((&first, rest)) = line_words.split_first() else { return Ok(()) };
 
         // A host may also start with a bracket, as in `[a:c].example.com` or `[::1]:22`.
@@ -147,9 +147,9 @@ impl<'t> Checker<'t> {
             && previous.value.as_str() != value.as_str()
         {
             let key = name.as_str().to_owned();
-            let mistake =
+            let kind =
                 TemplateMistakeKind::DuplicateKey { key, first: previous.name.span(), has_same_value: false };
-            self.mistakes.push(TemplateMistake { span: name.span(), kind: mistake });
+            self.mistakes.push(TemplateMistake { span: name.span(), kind });
         }
         Ok(())
     }

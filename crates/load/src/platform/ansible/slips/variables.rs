@@ -68,17 +68,14 @@ fn missing_variable_mistake(
     let mut names = known_dictionaries(run, host).flat_map(JinjaValue::entries).map(|(name, _)| name);
     let typo = names.find(|name| is_typo(name.raw_text()));
 
-    let mistake = TemplateMistakeKind::MissingVariable {
+    let kind = TemplateMistakeKind::MissingVariable {
         host: host_name.as_str().to_owned(),
         variable: undefined.name.clone(),
         used: undefined.place?,
         other_definition: definition.place,
         is_misspelt: typo.is_some(),
     };
-    Some(TemplateMistake {
-        span: typo.and_then(JinjaValue::place).unwrap_or(host_name.place()),
-        kind: mistake,
-    })
+    Some(TemplateMistake { span: typo.and_then(JinjaValue::place).unwrap_or(host_name.place()), kind })
 }
 
 /// Returns a mistake for each variable of `hosts` that nothing uses, if `files` use one with nearly the same name.

@@ -38,7 +38,8 @@ pub(super) fn drop_superseded(
         superseded.remove(&predecessor.project);
     }
 
-    // Hosts that never had the overlay were copied for its stage. Those copies have no starts, and go away with the stage.
+    // If only `host1/` had `compose.dev.yml`, the projects of the other hosts were copied to complete the stage `dev`.
+    // Those copies have no starts, and go away with the stage.
     for (project, stage) in &earlier_stages.by_project {
         if lost_stage_names.contains(&stage.name)
             && !stage.name.is_empty()

@@ -86,6 +86,9 @@ fn find_discontinued<'s, 'm>(
 }
 
 /// Returns `true` if `later` is all that is left to start in place of `earlier`, for example because an overlay was deleted.
+///
+/// That requires `earlier` to have no overlay such as `compose.dev.yml`. Its files must also only be guessed to go together, unless
+/// `later` continues what used to be the base without its overlays.
 fn is_all_that_remains(later: &LaterStart<'_>, earlier: &RecordedStart) -> bool {
     let is_former_base = later.start.evidence == StartEvidence::Stacked
         && later
@@ -94,7 +97,7 @@ fn is_all_that_remains(later: &LaterStart<'_>, earlier: &RecordedStart) -> bool 
     !earlier.has_trial_overlay && (earlier.evidence == StartEvidence::Stacked || is_former_base)
 }
 
-/// Rebuilds the `earlier` start from the current files, with the home of `later`.
+/// Rebuilds the `earlier` start from the current files, with the working directory of `later`.
 ///
 /// Returns `None` if one of its files is gone, or if it had shell variables.
 pub(super) fn restore_start(

@@ -1,4 +1,6 @@
 //! Finds the predecessor of each Compose start that has a clear counterpart in the earlier revision.
+//!
+//! A *start* is one way to run `docker compose up`. A *trial overlay* is a file such as `compose.dev.yml`, which a base may run without.
 
 use super::starts::{EarlierStart, LaterStart, most_similar};
 use crate::shared::prelude::*;
@@ -113,8 +115,10 @@ fn replaces_base(dotenv_start: &RecordedStart, base: &RecordedStart) -> bool {
         return false;
     }
     // A `.env` in the folder of the overlay, such as `dev/.env`, does not apply to the base.
-    let applies_to_base =
-        dotenv_start.routine.as_ref().is_some_and(|(home, _)| path::is_below(&base.folder, home));
+    let applies_to_base = dotenv_start
+        .routine
+        .as_ref()
+        .is_some_and(|(dotenv_folder, _)| path::is_below(&base.folder, dotenv_folder));
     let has_no_command =
         matches!(base.evidence, StartEvidence::Mentioned | StartEvidence::Stacked | StartEvidence::StageName);
     let is_for_other_stage = |file: &String| {

@@ -66,6 +66,7 @@ pub(super) fn collect_later_starts<'m>(
 
 /// Returns the starts by which a project is matched. Hosts, projects without nodes and projects that kraftlint has added have none.
 fn comparable_starts(started: &StartedProject) -> Vec<ComposeStart> {
+    // kraftlint adds a copy of a project for each stage that only other hosts have, and one for a bare `docker compose up`.
     let is_copy_for_peer =
         started.stage.as_ref().is_some_and(|stage| !stage.name.is_empty()) && started.starts.all.is_empty();
     let is_plain_start = started.starts.strongest_evidence() == StartEvidence::Plain;
@@ -87,7 +88,10 @@ fn record_start(sources: &Sources, started: &StartedProject, start: &ComposeStar
     RecordedStart {
         evidence: start.evidence,
         // If a `.env` names the files, its folder takes the place of the command's file.
-        routine: start.routine.clone().or(start.working_directory.clone().map(|home| (home, String::new()))),
+        routine: start
+            .routine
+            .clone()
+            .or(start.working_directory.clone().map(|folder| (folder, String::new()))),
         folder: start.folder.clone(),
         files: start.files.iter().map(|file| sources.name(*file).to_owned()).collect(),
         env_files: start.env_files.clone(),

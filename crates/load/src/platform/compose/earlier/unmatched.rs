@@ -1,4 +1,6 @@
 //! Guesses a predecessor for the Compose projects of which no start has a clear counterpart in the earlier revision.
+//!
+//! A *start* is one way to run `docker compose up`. A *trial overlay* is a file such as `compose.dev.yml`, which a base may run without.
 
 use super::extra_projects::restore_start;
 use super::starts::{EarlierStart, LaterStart, most_similar};
