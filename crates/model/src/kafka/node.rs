@@ -8,7 +8,6 @@ use std::sync::{Arc, OnceLock};
 use super::jaas_file::JaasFile;
 use super::meta_properties::MetaProperties;
 use super::release_evidence::ReleaseEvidence;
-use super::setting_lookup::SettingLookup;
 use crate::deployments::entrypoint::ImageEntrypoint;
 use crate::deployments::host::{ConfigPathMismatch, Host, HostNumbering, InitialClusterId};
 use crate::diff::deploy_effects::DeployEffects;
