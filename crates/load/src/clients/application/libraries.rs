@@ -27,19 +27,20 @@ fn read_application(
         .into_iter()
         .filter_map(|build| dependency_folder(reader, build))
         .find(|folder| client.process.is_some() || path::is_below(&client.folder, folder));
-    let is_built = built_folder.is_some();
+    let builds_image = built_folder.is_some();
 
     let mut libraries = match built_folder.or_else(|| spring_module_folder(client)) {
         Some(folder) => libraries_in_folder(reader, client, &folder),
         None => Vec::new(),
     };
-    if !is_built {
+    // Without a build, the folder is that of a Spring module, and only the Spring Boot release matters.
+    if !builds_image {
         libraries.retain(|used| used.facts.name == library::SPRING_BOOT);
     }
 
     let old_protocol = find_old_protocol(reader, client);
     let features = used_features(reader, client);
-    ApplicationCode { libraries, builds_image: is_built, misnamed_variable: None, old_protocol, features }
+    ApplicationCode { libraries, builds_image, misnamed_variable: None, old_protocol, features }
 }
 
 /// Maps each build context to its builds, each with its position among all builds of the model.
@@ -95,18 +96,18 @@ fn libraries_in_folder(reader: &mut Reader<'_>, client: &Client, folder: &str) -
     let mut libraries = Vec::new();
     for file_name in by_name::DEPENDENCY_FILES {
         let Some(dependencies) = reader.code_at(&path::child(folder, file_name)) else { continue };
-        for (facts, range, is_exact) in library::find(file_name, dependencies.as_str()) {
+        for (facts, range, has_known_version) in library::find(file_name, dependencies.as_str()) {
             let fails_without_broker = !facts.startup_error.is_empty();
-            let is_patient = fails_without_broker && may_survive_unavailable_broker(reader, folder);
+            let retries_at_startup = fails_without_broker && may_survive_unavailable_broker(reader, folder);
             let refused_scheme =
                 if facts.scheme == SchemeHandling::Invalid { first_scheme(reader, client) } else { None };
 
-            let text = dependencies.slice().range(range).to_text();
+            let version_or_name = dependencies.slice().range(range).to_text();
             libraries.push(UsedLibrary {
                 facts,
-                version_or_name: text,
-                has_known_version: is_exact,
-                retries_at_startup: is_patient,
+                version_or_name,
+                has_known_version,
+                retries_at_startup,
                 refused_scheme,
             });
         }

@@ -63,6 +63,7 @@ fn find_for_client(
 
     // The client must get its address from exactly one variable.
     let [(set_variable, _)] = client.bootstrap.as_slice() else { return None };
+    // The name may also be that of an option or a mounted file.
     process.variable(set_variable.as_str())?;
 
     let (image, _) = dockerfiles::read(reader, build)?;

@@ -103,9 +103,9 @@ fn add_clients_from_files(reader: &mut Reader<'_>, model: &mut Model) {
     clients::add_programs(model, programs);
     model.clients.extend(host_code::find(reader, model));
 
-    let found = connectors::find(reader, model);
-    model.clients.extend(found.clients);
-    model.connectors.extend(found.connectors);
+    let in_connectors = connectors::find(reader, model);
+    model.clients.extend(in_connectors.clients);
+    model.connectors.extend(in_connectors.connectors);
 }
 
 /// Adds the libraries, authentication settings and output topics of all clients, and the mistakes in their code.
@@ -135,28 +135,30 @@ fn add_client_details(reader: &mut Reader<'_>, model: &mut Model) {
 
 /// Adds the authentication settings of all clients, and records whether there may be more of them.
 fn add_logins(reader: &mut Reader<'_>, model: &mut Model) {
-    // `login::find` reads `has_other_login`, so it is set first.
+    // `login::find` reads `may_authenticate_otherwise`, so it is set first.
     let other_logins = property_sources::find_other_logins(reader, model);
-    for (neighbour, has_other_login) in model.neighbours.iter_mut().zip(other_logins) {
-        neighbour.may_authenticate_otherwise |= has_other_login;
+    for (neighbour, may_authenticate_otherwise) in model.neighbours.iter_mut().zip(other_logins) {
+        neighbour.may_authenticate_otherwise |= may_authenticate_otherwise;
     }
 
     let logins = login::find(reader, model);
     for (client, login) in model.clients.iter_mut().zip(logins) {
         client.auth_settings = login.settings;
         client.has_all_security_settings = login.is_complete;
-        client.embedded_clients.extend(login.parts);
+        client.embedded_clients.extend(login.embedded_clients);
     }
 }
 
 /// Adds what the source code of Spring applications and the statements for ksqlDB show.
 fn add_neighbour_details(reader: &mut Reader<'_>, model: &mut Model) {
-    let replicas = spring_topics::find(reader, model);
+    let replication_factors = spring_topics::find(reader, model);
     let spring_code = spring_code::find(reader, model);
     let connector_managers = connectors::find_connector_managers(reader, model);
 
-    let details = replicas.into_iter().zip(spring_code).zip(connector_managers);
-    for (neighbour, ((replicas, code), manages_connectors)) in model.neighbours.iter_mut().zip(details) {
-        neighbour.code = NeighbourCode { replication_factors: replicas, manages_connectors, ..code };
+    let details = replication_factors.into_iter().zip(spring_code).zip(connector_managers);
+    for (neighbour, ((replication_factors, code), manages_connectors)) in
+        model.neighbours.iter_mut().zip(details)
+    {
+        neighbour.code = NeighbourCode { replication_factors, manages_connectors, ..code };
     }
 }

@@ -1,5 +1,7 @@
 //! Reads configuration files that no container is known to use, such as `filebeat.yml`, `fluent-bit.conf` or a Logstash pipeline.
 //! They belong to programs that run elsewhere.
+//!
+//! This module also opens the JAAS and proxy files, so that later steps can check them.
 
 use super::clients::{NamedAddress, client_for_file};
 use crate::shared::prelude::*;
@@ -18,7 +20,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<(Neighbour, Cl
     let toml_and_conf_files = reader.files.listed(&|name| !is_read_as_yaml(name));
     let yaml_files = reader.files.listed(&|name| by_name::is_yaml(name));
 
-    let mut found = Vec::new();
+    let mut programs_in_files = Vec::new();
     for file_path in toml_and_conf_files.into_iter().chain(yaml_files) {
         let Ok(file) = reader.open(&file_path) else { continue };
         if used_files.contains(&file) || !may_configure_known_program(reader, &file_path, file) {
@@ -39,9 +41,9 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<(Neighbour, Cl
             name: reader.names.name_for_file(&file_path),
             ..client_for_file(reader, file, bootstrap)
         };
-        found.push((neighbour, client));
+        programs_in_files.push((neighbour, client));
     }
-    found
+    programs_in_files
 }
 
 /// Opens the JAAS, nginx and HAProxy files, so that later steps check their syntax and search them for doubts.

@@ -19,29 +19,34 @@ pub(super) struct ClusterClient<'m> {
 /// A `max.request.size` in the settings of a client.
 pub(super) struct ClientLimit<'m> {
     pub(super) mention: LimitMention,
-    pub(super) member: &'m ClusterClient<'m>,
+    pub(super) cluster_client: &'m ClusterClient<'m>,
 }
 
 /// Returns the clients of all `clusters`.
 pub(super) fn all<'m>(model: &'m Model, clusters: &Clusters) -> Vec<ClusterClient<'m>> {
-    let mut members = Vec::new();
+    let mut cluster_clients = Vec::new();
     for (reference, group) in clusters.entries() {
         let cluster = if group.nodes.is_empty() { None } else { Some(reference) };
         for client in group.clients.iter().filter_map(|client| model.clients.get(*client)) {
-            members.push(ClusterClient { client, cluster, clues: Rc::new(OwnerClues::from_client(client)) });
+            cluster_clients.push(ClusterClient {
+                client,
+                cluster,
+                clues: Rc::new(OwnerClues::from_client(client)),
+            });
         }
     }
-    members
+    cluster_clients
 }
 
-/// Returns the limits in the producer settings of the `members`.
-pub(super) fn limits<'m>(members: &'m [ClusterClient<'m>]) -> Vec<ClientLimit<'m>> {
+/// Returns the limits in the producer settings of the `cluster_clients`.
+pub(super) fn limits<'m>(cluster_clients: &'m [ClusterClient<'m>]) -> Vec<ClientLimit<'m>> {
     let mut limits = Vec::new();
-    for member in members {
-        for setting in member.client.producer_settings().filter_map(|settings| settings.get(MAX_REQUEST_SIZE))
+    for cluster_client in cluster_clients {
+        for setting in
+            cluster_client.client.producer_settings().filter_map(|settings| settings.get(MAX_REQUEST_SIZE))
         {
-            if let Some(mention) = mention_for_setting(setting, member.client) {
-                limits.push(ClientLimit { mention, member });
+            if let Some(mention) = mention_for_setting(setting, cluster_client.client) {
+                limits.push(ClientLimit { mention, cluster_client });
             }
         }
     }

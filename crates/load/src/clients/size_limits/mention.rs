@@ -80,7 +80,7 @@ impl LimitMention {
         self.size.as_ref().map_or(self.place, |size| size.written.span())
     }
 
-    pub(super) fn to_loose_limit(&self) -> UnattributedSizeLimit {
+    pub(super) fn to_unattributed_limit(&self) -> UnattributedSizeLimit {
         UnattributedSizeLimit { place: self.place, bytes: self.size.as_ref().map(|size| size.bytes) }
     }
 }

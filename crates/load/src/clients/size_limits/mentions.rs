@@ -106,6 +106,7 @@ pub(super) fn read(
         _ if !may_set_limit_without_number(&name, owner, outline, path) => return None,
         LimitValue::Reference(referenced) => refers_to = Some(referenced),
         LimitValue::Unknown => {}
+        // Without a value, a name such as `message.max.bytes` does not show whose limit it is.
         LimitValue::Absent if name.has_shared_stem() => return None,
         LimitValue::Absent
             if !by_name::is_source_code_or_sql(path) && is_between_words(&name, code.as_str()) =>

@@ -86,8 +86,8 @@ impl<'m> LimitReferences<'m> {
 
     /// Records the limits in the configuration files of known clients, because code may read a key of its framework.
     fn add_client_settings(&mut self) {
-        let parts = self.model.clients.iter().flat_map(|client| &client.embedded_clients);
-        for setting in parts.filter_map(|(_, settings)| settings.get(MAX_REQUEST_SIZE)) {
+        let embedded_clients = self.model.clients.iter().flat_map(|client| &client.embedded_clients);
+        for setting in embedded_clients.filter_map(|(_, settings)| settings.get(MAX_REQUEST_SIZE)) {
             let file = setting.name.file();
             if setting.value.number::<i64>().is_some()
                 && !by_name::is_source_code_or_sql(self.sources.name(file))

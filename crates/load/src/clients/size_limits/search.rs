@@ -64,17 +64,18 @@ fn search(
         return CollectedLimits::default();
     }
 
-    let members = cluster_client::all(model, clusters);
-    let client_limits = cluster_client::limits(&members);
+    let cluster_clients = cluster_client::all(model, clusters);
+    let client_limits = cluster_client::limits(&cluster_clients);
     let known_lines = KnownLimitLines::new(&reader.sources, model, clusters, &names_by_file);
-    let sent_to = inputs.senders.topics_by_file(reader, files_with_limits(&names_by_file, &client_limits));
+    let topics_by_file =
+        inputs.senders.topics_by_file(reader, files_with_limits(&names_by_file, &client_limits));
 
     let mentions = FoundMentions::find(reader, model, &known_lines, inputs, names_by_file);
     if mentions.is_empty() && client_limits.is_empty() && inputs.producer_files.is_empty() {
         return CollectedLimits::default();
     }
 
-    let programs = LimitedPrograms::new(reader, model, &members, &inputs.builds);
+    let programs = LimitedPrograms::new(reader, model, &cluster_clients, &inputs.builds);
     let mut collector =
         LimitCollector::new(reader, model, clusters, &known_lines, &inputs.applications, programs);
     collector.add_mentions(mentions.in_applications);
@@ -91,7 +92,7 @@ fn search(
     }
 
     let mut collected = collector.finish();
-    collected.limits.topics_by_file = sent_to;
+    collected.limits.topics_by_file = topics_by_file;
     collected
 }
 

@@ -52,10 +52,11 @@ pub(super) fn find(
 
         connections.registries.push((process_ref, registry_urls(reader, &settings, &mut code)));
 
+        // Without any address, Spring connects to `localhost:9092`. That only matters if it misses a broker from the container.
         let spring_default = settings
             .spring_default()
             .filter(|(_, address)| is_misplaced_localhost(model, process_ref, address));
-        let asks_default = spring_default.is_some();
+        let uses_default_bootstrap = spring_default.is_some();
         let bootstrap = match spring_default {
             Some(default) if code.relies_on_spring_for_brokers(reader) => vec![default],
             Some(_) => Vec::new(),
@@ -64,7 +65,7 @@ pub(super) fn find(
         if let Some(name) = container_name(model, unknown, process_ref)
             && let Some(client) = client_for_process(model, process_ref, name, bootstrap)
         {
-            connections.clients.push(Client { uses_default_bootstrap: asks_default, ..client });
+            connections.clients.push(Client { uses_default_bootstrap, ..client });
         }
     }
     connections

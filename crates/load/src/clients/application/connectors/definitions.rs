@@ -19,7 +19,7 @@ pub(super) struct ConnectorFile {
 impl ConnectorFile {
     /// Returns the connectors in the file. Values that one of the `edits` may change or add are holes.
     pub(super) fn connectors(&self, edits: &[&ScriptEdit], worker: Option<ProcessRef>) -> Vec<Connector> {
-        let envelope = if self.is_json { ConnectorJsonShape::from_json(self.code.as_str()) } else { None };
+        let json_shape = if self.is_json { ConnectorJsonShape::from_json(self.code.as_str()) } else { None };
 
         let mut connectors = Vec::new();
         for (key, class) in string_members(&self.code, CLASS_KEY) {
@@ -43,7 +43,7 @@ impl ConnectorFile {
                     settings.members.push((key.to_text(), Text::hole(key.span())));
                 }
             }
-            connectors.push(Connector { class, settings, worker, providers, json_shape: envelope });
+            connectors.push(Connector { class, settings, worker, providers, json_shape });
         }
         connectors
     }

@@ -79,6 +79,7 @@ fn find_bootstrap(
     {
         return None;
     }
+    // If build arguments select the program, only a command such as `python consumer.py` shows which code runs.
     if is_selected_by_build_argument(deployment, process)
         && !process.words().any(|word| by_name::is_supported_source_code(word.as_str()))
     {

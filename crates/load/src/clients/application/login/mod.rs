@@ -33,7 +33,7 @@ pub(super) struct ClientLogin {
     /// Whether nothing else in the client's files mentions authentication or encryption. See [`Client::has_all_security_settings`].
     pub(super) is_complete: bool,
     /// The producer and consumer settings to add to [`Client::embedded_clients`].
-    pub(super) parts: Vec<(ClientKind, KafkaSettings)>,
+    pub(super) embedded_clients: Vec<(ClientKind, KafkaSettings)>,
 }
 
 /// Returns the login of each of the model's clients, or an empty list if there is no broker.
@@ -89,29 +89,29 @@ fn read_login(
         }
     }
 
-    let mut parts = Vec::new();
+    let mut embedded_clients = Vec::new();
     if client.embedded_clients.is_empty() {
-        parts = compared_settings_by_kind(&code_settings);
-        if parts.is_empty()
+        embedded_clients = compared_settings_by_kind(&code_settings);
+        if embedded_clients.is_empty()
             && let Some(producer) = mounted_producer_settings(files, model, client)
         {
-            parts.push((ClientKind::Producer, producer));
+            embedded_clients.push((ClientKind::Producer, producer));
         }
     }
-    ClientLogin { settings, is_complete, parts }
+    ClientLogin { settings, is_complete, embedded_clients }
 }
 
 /// Groups the settings that have one of the [`COMPARED_KEYS`] by kind of client. Kinds without any settings are left out.
 fn compared_settings_by_kind(all_settings: &KafkaSettings) -> Vec<(ClientKind, KafkaSettings)> {
-    let mut parts = Vec::new();
+    let mut embedded_clients = Vec::new();
     for (kind, keys) in COMPARED_KEYS {
         let mut settings = KafkaSettings::default();
         for setting in all_settings.iter().filter(|setting| keys.contains(&setting.key())) {
             settings.set(setting.clone());
         }
         if !settings.is_empty() {
-            parts.push((kind, settings));
+            embedded_clients.push((kind, settings));
         }
     }
-    parts
+    embedded_clients
 }

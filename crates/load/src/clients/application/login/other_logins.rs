@@ -11,6 +11,7 @@ use crate::shared::prelude::*;
 use crate::shared::search::source_code;
 use kraftlint_reading::comments;
 
+/// Searches the variables, mounts and source folders of clients for a *login*: any setting for authentication or encryption.
 pub(super) struct OtherLoginSearch<'m> {
     model: &'m Model,
     container_logins: ContainerLogins<'m>,

@@ -26,8 +26,9 @@ impl LimitCollector<'_> {
     fn add_for_address_variables(&mut self, mention: &LimitMention, program: &LimitedProgram) {
         let Some(size) = &mention.size else { return };
         for container in self.programs.containers_setting_address(program) {
-            if let Some(member) = self.programs.client_in(container)
-                && let Some(cluster) = self.targets.for_container(program.file, container, &member.clues)
+            if let Some(cluster_client) = self.programs.client_in(container)
+                && let Some(cluster) =
+                    self.targets.for_container(program.file, container, &cluster_client.clues)
             {
                 self.add_for_connected_cluster(cluster, mention, program, size);
             }
@@ -72,9 +73,13 @@ impl LimitCollector<'_> {
     }
 
     /// Records whether a client with a limit in its code gets a codec from a variable of its container.
-    pub(super) fn record_container_codec(&mut self, mention: &LimitMention, member: &ClusterClient<'_>) {
-        let process = member.client.process.and_then(|container| self.model.process(container));
-        let (Some(process), Some(cluster)) = (process, member.cluster) else { return };
+    pub(super) fn record_container_codec(
+        &mut self,
+        mention: &LimitMention,
+        cluster_client: &ClusterClient<'_>,
+    ) {
+        let process = cluster_client.client.process.and_then(|container| self.model.process(container));
+        let (Some(process), Some(cluster)) = (process, cluster_client.cluster) else { return };
         if by_name::is_source_code(self.sources.name(mention.place.file)) {
             let limit_use =
                 if has_codec_variable(process) { LimitUse::Compressed } else { LimitUse::AsWritten };
@@ -105,7 +110,7 @@ impl LimitCollector<'_> {
         let spring_clues = application.address_clues(run);
         let clues = match self.programs.client_in(run.container) {
             // The code may read the address from a variable that is not Spring's.
-            Some(member) if !member.clues.brokers.is_empty() => &member.clues,
+            Some(cluster_client) if !cluster_client.clues.brokers.is_empty() => &cluster_client.clues,
             _ => &spring_clues,
         };
         self.targets.for_container(file, run.container, clues)

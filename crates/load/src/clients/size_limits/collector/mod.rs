@@ -106,21 +106,21 @@ impl<'m> LimitCollector<'m> {
     ///
     /// The checks already compare a client with its own cluster, but the client may reach other clusters too.
     pub(super) fn add_client_limits(&mut self, limits: Vec<ClientLimit<'m>>) {
-        for ClientLimit { mention, member } in &limits {
-            self.record_container_codec(mention, member);
-            if let (Some(number), Some(cluster)) = (self.number_place(mention), member.cluster) {
+        for ClientLimit { mention, cluster_client } in &limits {
+            self.record_container_codec(mention, cluster_client);
+            if let (Some(number), Some(cluster)) = (self.number_place(mention), cluster_client.cluster) {
                 self.assigned_numbers.entry(number).or_default().insert(cluster);
                 self.proven_numbers.insert(number);
             }
         }
 
-        for ClientLimit { mention, member } in limits {
+        for ClientLimit { mention, cluster_client } in limits {
             let is_number_in_file = mention.process.is_none() && mention.size.is_some();
-            let may_reach_other_clusters = member.cluster.is_none() || is_number_in_file;
+            let may_reach_other_clusters = cluster_client.cluster.is_none() || is_number_in_file;
             if may_reach_other_clusters
                 && !self.collected.limits.evaluated_expressions.contains(&mention.place)
             {
-                self.add_producer(&mention, Some(member));
+                self.add_producer(&mention, Some(cluster_client));
             }
         }
     }
@@ -178,7 +178,7 @@ impl<'m> LimitCollector<'m> {
 
     fn add_topic_limit(&mut self, mention: &LimitMention) {
         for cluster in self.plausible_clusters(mention) {
-            let topic = LikelyTopic { name: mention.topic.clone(), limit: mention.to_loose_limit() };
+            let topic = LikelyTopic { name: mention.topic.clone(), limit: mention.to_unattributed_limit() };
             self.collected.limits.topics.entry(cluster).or_default().push(topic);
         }
     }

@@ -29,7 +29,7 @@ impl LimitCollector<'_> {
 
     /// Records the limit of a topic or broker, or a limit whose owner is unclear.
     pub(super) fn add_non_producer_limit(&mut self, mention: &LimitMention) {
-        let limit = Some(mention.to_loose_limit());
+        let limit = Some(mention.to_unattributed_limit());
         let mut limits = NearbyLimits::default();
         if mention.owner == LimitOwner::Unclear {
             limits.highest_producer_limit = limit;

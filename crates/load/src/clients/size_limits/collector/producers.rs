@@ -11,9 +11,13 @@ use kraftlint_model::clients::size_limits::{LikelyProducer, NearbyLimits, Produc
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim};
 
 impl<'m> LimitCollector<'m> {
-    /// Records the limit of a producer. `member` is the known client that has the limit among its settings, if there is one.
-    pub(super) fn add_producer(&mut self, mention: &LimitMention, member: Option<&'m ClusterClient<'m>>) {
-        let program = self.programs.describe(mention, member);
+    /// Records the limit of a producer. `cluster_client` is the known client that has the limit among its settings, if there is one.
+    pub(super) fn add_producer(
+        &mut self,
+        mention: &LimitMention,
+        cluster_client: Option<&'m ClusterClient<'m>>,
+    ) {
+        let program = self.programs.describe(mention, cluster_client);
         self.add_for_containers(mention, &program);
 
         let targets = self.targets.for_program(&program);
@@ -29,7 +33,7 @@ impl<'m> LimitCollector<'m> {
             // Without a size or without clusters, there is nothing to compare.
             (_, targets) => {
                 let limits = NearbyLimits {
-                    highest_producer_limit: Some(mention.to_loose_limit()),
+                    highest_producer_limit: Some(mention.to_unattributed_limit()),
                     has_producer: true,
                     ..NearbyLimits::default()
                 };

@@ -31,12 +31,14 @@ impl LimitedPrograms<'_> {
         // One container represents all those in its deployment.
         containers.dedup_by_key(|container| container.deployment);
 
-        let members = Vec::from_iter(containers.iter().filter_map(|container| self.client_in(*container)));
+        let cluster_clients =
+            Vec::from_iter(containers.iter().filter_map(|container| self.client_in(*container)));
         if program.client_clusters.is_empty() {
-            program.client_clusters = distinct(members.iter().filter_map(|member| member.cluster));
+            program.client_clusters =
+                distinct(cluster_clients.iter().filter_map(|cluster_client| cluster_client.cluster));
         }
-        program.container_clues = program.clues.len()..program.clues.len() + members.len();
-        program.clues.extend(members.iter().map(|member| Rc::clone(&member.clues)));
+        program.container_clues = program.clues.len()..program.clues.len() + cluster_clients.len();
+        program.clues.extend(cluster_clients.iter().map(|cluster_client| Rc::clone(&cluster_client.clues)));
         program.deployments = containers.iter().map(|container| container.deployment).collect();
     }
 
@@ -70,7 +72,9 @@ impl LimitedPrograms<'_> {
 
     /// Returns `true` if the program is likely to read a variable in which the container has the brokers' address.
     fn reads_address_variable(&self, program: &LimitedProgram, container: ProcessRef) -> bool {
-        let (Some(member), Some(process)) = (self.client_in(container), self.model.process(container)) else {
+        let (Some(cluster_client), Some(process)) =
+            (self.client_in(container), self.model.process(container))
+        else {
             return false;
         };
         let path = self.reader.sources.name(program.file);
@@ -81,7 +85,7 @@ impl LimitedPrograms<'_> {
         let may_read_any_variable = is_code_without_address
             || starts_with_any(path::file_name(path), &["application", "appsettings"]);
 
-        let mut names = member.client.bootstrap.iter().map(|(name, _)| name.as_str());
+        let mut names = cluster_client.client.bootstrap.iter().map(|(name, _)| name.as_str());
         names.any(|name| {
             process.variable(name).is_some()
                 && (may_read_any_variable || self.reader.code(program.file).as_str().contains(name))
