@@ -1,6 +1,6 @@
 //! Filebeat and the other Beats (elastic/beats `libbeat/outputs/kafka`).
 
-use super::login::{NO_SWITCH, OwnLoginKeys};
+use super::login::OwnLoginKeys;
 use super::release::ReleaseRange;
 use super::table::unread;
 use super::{DEFAULTS, KnownProgram, ProgramConnection, ProtocolVersionKey, RefusedSetting, SchemeHandling};
@@ -22,11 +22,12 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         ProgramConnection::with_own_keys(
             "output.kafka.hosts",
             OwnLoginKeys {
-                sasl_switch: NO_SWITCH,
+                sasl_switch: None,
                 user: "output.kafka.username",
                 password: "output.kafka.password",
-                mechanism: ("output.kafka.sasl.mechanism", "PLAIN"),
-                tls_switch: NO_SWITCH,
+                mechanism: "output.kafka.sasl.mechanism",
+                default_mechanism: Some("PLAIN"),
+                tls_switch: None,
                 tls: &["output.kafka.ssl."],
             },
         ),
@@ -34,11 +35,12 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
         ProgramConnection::with_own_keys(
             "filebeat.inputs.*.hosts",
             OwnLoginKeys {
-                sasl_switch: NO_SWITCH,
+                sasl_switch: None,
                 user: "username",
                 password: "password",
-                mechanism: ("sasl.mechanism", "PLAIN"),
-                tls_switch: NO_SWITCH,
+                mechanism: "sasl.mechanism",
+                default_mechanism: Some("PLAIN"),
+                tls_switch: None,
                 tls: &["ssl."],
             },
         ),

@@ -1,6 +1,6 @@
 //! Burrow (linkedin/Burrow).
 
-use super::login::{NO_SWITCH, OwnLoginKeys};
+use super::login::OwnLoginKeys;
 use super::release::ReleaseRange;
 use super::{
     DEFAULTS, KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling, ZooKeeperRequirement,
@@ -10,11 +10,12 @@ use crate::kafka::setting::{KafkaSettings, Setting};
 /// The connection of a cluster or consumer module. Its `login.…` keys come from [`apply_client_profiles`].
 const fn module_connection(servers: &'static str) -> ProgramConnection {
     let login = OwnLoginKeys {
-        sasl_switch: NO_SWITCH,
+        sasl_switch: None,
         user: "login.username",
         password: "login.password",
-        mechanism: ("login.mechanism", "PLAIN"),
-        tls_switch: NO_SWITCH,
+        mechanism: "login.mechanism",
+        default_mechanism: Some("PLAIN"),
+        tls_switch: None,
         tls: &["login.tls"],
     };
     ProgramConnection::with_own_keys(servers, login)

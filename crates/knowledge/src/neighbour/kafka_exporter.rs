@@ -1,7 +1,7 @@
 //! kafka_exporter (danielqsj/kafka_exporter), which is configured with command-line options.
 
 use super::facts::when_set;
-use super::login::{NO_DEFAULT, OwnLoginKeys};
+use super::login::OwnLoginKeys;
 use super::release::ReleaseRange;
 use super::table::sets_key;
 use super::{
@@ -22,11 +22,12 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     connections: &[ProgramConnection::with_own_keys(
         "kafka.server",
         OwnLoginKeys {
-            sasl_switch: "sasl.enabled",
+            sasl_switch: Some("sasl.enabled"),
             user: "sasl.username",
             password: "sasl.password",
-            mechanism: ("sasl.mechanism", NO_DEFAULT),
-            tls_switch: "tls.enabled",
+            mechanism: "sasl.mechanism",
+            default_mechanism: None,
+            tls_switch: Some("tls.enabled"),
             tls: &["tls.ca-file", "tls.cert-file", "tls.key-file"],
         },
     )],

@@ -1,17 +1,18 @@
 //! The OpenTelemetry Collector (open-telemetry/opentelemetry-collector-contrib `internal/kafka`).
 
-use super::login::{NO_DEFAULT, NO_SWITCH, OwnLoginKeys};
+use super::login::OwnLoginKeys;
 use super::{DEFAULTS, KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling};
 
 const fn component(servers: &'static str) -> ProgramConnection {
     ProgramConnection::with_own_keys(
         servers,
         OwnLoginKeys {
-            sasl_switch: NO_SWITCH,
+            sasl_switch: None,
             user: "auth.sasl.username",
             password: "auth.sasl.password",
-            mechanism: ("auth.sasl.mechanism", NO_DEFAULT),
-            tls_switch: NO_SWITCH,
+            mechanism: "auth.sasl.mechanism",
+            default_mechanism: None,
+            tls_switch: None,
             tls: &["tls.", "auth.tls."],
         },
     )

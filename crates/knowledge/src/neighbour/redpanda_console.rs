@@ -33,11 +33,12 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     connections: &[ProgramConnection::with_own_keys(
         "kafka.brokers",
         OwnLoginKeys {
-            sasl_switch: "kafka.sasl.enabled",
+            sasl_switch: Some("kafka.sasl.enabled"),
             user: "kafka.sasl.username",
             password: "kafka.sasl.password",
-            mechanism: ("kafka.sasl.mechanism", "PLAIN"),
-            tls_switch: "kafka.tls.enabled",
+            mechanism: "kafka.sasl.mechanism",
+            default_mechanism: Some("PLAIN"),
+            tls_switch: Some("kafka.tls.enabled"),
             tls: &["kafka.tls.cafilepath", "kafka.tls.certfilepath", "kafka.tls.keyfilepath"],
         },
     )],

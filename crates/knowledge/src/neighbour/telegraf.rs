@@ -1,6 +1,6 @@
 //! Telegraf's plugins for Kafka (influxdata/telegraf `plugins/common/kafka`).
 
-use super::login::{NO_SWITCH, OwnLoginKeys};
+use super::login::OwnLoginKeys;
 use super::release::ReleaseRange;
 use super::{DEFAULTS, KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling};
 
@@ -8,11 +8,12 @@ const fn plugin(servers: &'static str) -> ProgramConnection {
     ProgramConnection::with_own_keys(
         servers,
         OwnLoginKeys {
-            sasl_switch: NO_SWITCH,
+            sasl_switch: None,
             user: "sasl_username",
             password: "sasl_password",
-            mechanism: ("sasl_mechanism", "PLAIN"),
-            tls_switch: NO_SWITCH,
+            mechanism: "sasl_mechanism",
+            default_mechanism: Some("PLAIN"),
+            tls_switch: None,
             tls: &["enable_tls", "tls_ca", "tls_cert", "tls_key", "tls_server_name", "insecure_skip_verify"],
         },
     )

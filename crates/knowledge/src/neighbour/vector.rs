@@ -7,11 +7,12 @@ const fn component(servers: &'static str) -> ProgramConnection {
     ProgramConnection::with_own_keys(
         servers,
         OwnLoginKeys {
-            sasl_switch: "sasl.enabled",
+            sasl_switch: Some("sasl.enabled"),
             user: "sasl.username",
             password: "sasl.password",
-            mechanism: ("sasl.mechanism", "GSSAPI"),
-            tls_switch: "tls.enabled",
+            mechanism: "sasl.mechanism",
+            default_mechanism: Some("GSSAPI"),
+            tls_switch: Some("tls.enabled"),
             tls: &["tls.ca_file", "tls.crt_file", "tls.key_file"],
         },
     )

@@ -81,7 +81,7 @@ impl Neighbour {
                 if self.is_for_other_system(key_prefix) {
                     return None;
                 }
-                Some(NeighbourConnection { connection, servers, key_prefix })
+                Some(NeighbourConnection { facts: connection, servers, key_prefix })
             })
         })
     }
@@ -133,7 +133,7 @@ impl Neighbour {
 /// One connection of a [`Neighbour`] to Kafka.
 #[derive(Debug)]
 pub struct NeighbourConnection<'n> {
-    pub connection: &'static ProgramConnection,
+    pub facts: &'static ProgramConnection,
     /// The setting with the brokers' addresses.
     pub servers: &'n Setting,
     /// The part of the key that distinguishes this connection from others; see [`neighbour::matched_prefix`].

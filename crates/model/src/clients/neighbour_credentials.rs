@@ -6,28 +6,30 @@ use kraftlint_knowledge::neighbour::{self, PropertiesParser};
 use kraftlint_reading::words::starts_with_any;
 
 impl Neighbour {
-    /// The protocol and credentials for the brokers in the setting called `name` (a variable, an option or a key, as written). `None` if
-    /// that setting has no brokers' addresses.
-    pub fn credentials(&self, name: &str) -> Option<ConnectionCredentials<'_>> {
-        let link = self
-            .connections()
-            .find(|link| link.servers.name.as_str() == name && link.connection.component.is_none())?;
-        Some(self.credentials_of(&link))
+    /// Returns the protocol and credentials with which the program itself connects to the brokers in the setting called `name`, which is
+    /// a variable, an option or a key, as written. Its components, such as a Connect worker's connectors, may use that setting with others.
+    pub fn own_credentials_for_setting(&self, name: &str) -> Option<ConnectionCredentials<'_>> {
+        let connection = self.connections().find(|connection| {
+            connection.servers.name.as_str() == name && connection.facts.component.is_none()
+        })?;
+        Some(self.credentials_of(&connection))
     }
 
-    /// Whether the connection in the setting called `name` has credentials, but lacks the setting that enables them. KL815 reports that.
+    /// Whether the first connection that uses the setting called `name` has credentials, but lacks the setting that enables them. KL815 reports that.
     pub fn has_unused_credentials(&self, name: &str) -> bool {
-        let Some(link) = self.connections().find(|link| link.servers.name.as_str() == name) else {
+        let Some(connection) = self.connections().find(|connection| connection.servers.name.as_str() == name)
+        else {
             return false;
         };
-        self.has_credentials(&link) && matches!(self.credentials_of(&link).protocol, LoginPart::Default(_))
+        self.has_credentials(&connection)
+            && matches!(self.credentials_of(&connection).protocol, LoginPart::Default(_))
     }
 
     /// Whether any credentials are set for a connection, enabled or not.
-    fn has_credentials(&self, link: &NeighbourConnection<'_>) -> bool {
-        if let LoginKeys::Own(keys) = &link.connection.login {
+    fn has_credentials(&self, connection: &NeighbourConnection<'_>) -> bool {
+        if let LoginKeys::Own(keys) = &connection.facts.login {
             // Burrow defines its credentials at the top level of its file.
-            return !keys.login_settings(link.key_prefix, &self.settings).is_empty()
+            return !keys.login_settings(connection.key_prefix, &self.settings).is_empty()
                 || self.settings_matching("sasl.*.username").next().is_some();
         }
 
@@ -35,16 +37,18 @@ impl Neighbour {
         let is_for_worker_client = |key: &str| {
             neighbour::connect::is_worker(self.program) && starts_with_any(key, &["producer.", "consumer."])
         };
-        let mut keys = self.settings.iter().filter_map(|setting| setting.key().strip_prefix(link.key_prefix));
+        let mut keys =
+            self.settings.iter().filter_map(|setting| setting.key().strip_prefix(connection.key_prefix));
         keys.any(|key| key.contains("sasl") && !is_for_worker_client(key))
     }
 
     /// The protocol and credentials that the program uses for one connection.
-    pub fn credentials_of<'n>(&'n self, link: &NeighbourConnection<'n>) -> ConnectionCredentials<'n> {
-        let common = link.connection.login.credentials(link.key_prefix, &self.settings, self.is_complete);
+    pub fn credentials_of<'n>(&'n self, connection: &NeighbourConnection<'n>) -> ConnectionCredentials<'n> {
+        let common =
+            connection.facts.login.credentials(connection.key_prefix, &self.settings, self.is_complete);
         // An application may have one address for all of its clients, but separate credentials for each.
-        let is_shared =
-            self.program.parser == PropertiesParser::Framework && !is_for_one_client_kind(link.servers.key());
+        let is_shared = self.program.parser == PropertiesParser::Framework
+            && !is_for_one_client_kind(connection.servers.key());
         let is_overridden = |part: &str| {
             is_shared
                 && self.settings.iter().any(|s| s.key().contains(part) && is_for_one_client_kind(s.key()))

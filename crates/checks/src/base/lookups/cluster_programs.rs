@@ -25,7 +25,7 @@ pub(crate) fn of_absent_brokers<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item =
 
 /// The brokers that the program itself asks, if they are known.
 pub(crate) fn servers(neighbour: &Neighbour) -> Option<&str> {
-    neighbour.connections().find(|link| link.connection.component.is_none())?.servers.value.known_str()
+    neighbour.connections().find(|link| link.facts.component.is_none())?.servers.value.known_str()
 }
 
 /// Does a connection lead to this cluster?

@@ -42,7 +42,7 @@ fn of_client(client: &Client) -> Option<(Span, Finding)> {
 fn of_neighbour(neighbour: &Neighbour) -> Vec<(Span, Finding)> {
     let found = neighbour.connections().filter_map(|link| {
         let uses = neighbour.credentials_of(&link);
-        let prefixes = match &link.connection.login {
+        let prefixes = match &link.facts.login {
             LoginKeys::Kafka(prefixes) => prefixes,
             LoginKeys::Own(own) => return without_mechanism(neighbour, &link, own, &uses),
             LoginKeys::Opaque(_) => return None,
@@ -66,7 +66,7 @@ fn without_mechanism(
         return None;
     }
     let user = neighbour.non_blank_setting(&format!("{}{}", link.key_prefix, own.user))?;
-    let key = format!("{}{}", link.key_prefix, own.mechanism.0);
+    let key = format!("{}{}", link.key_prefix, own.mechanism);
     let message = format!("{} ignores its user and password, because {key} is not set", neighbour.title());
     let finding = Finding::at(Code::KL808, user.name.slice(), message)
         .label("the default is GSSAPI, which is Kerberos")

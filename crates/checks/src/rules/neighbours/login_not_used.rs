@@ -9,8 +9,8 @@ use kraftlint_model::NeighbourConnection;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
-        for link in neighbour.connections().filter(|link| link.connection.component.is_none()) {
-            match &link.connection.login {
+        for link in neighbour.connections().filter(|link| link.facts.component.is_none()) {
+            match &link.facts.login {
                 LoginKeys::Own(own)
                     if !neighbour.has_unread_files && !may_get_more_variables(cx, neighbour) =>
                 {
@@ -36,9 +36,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// The program needs a switch, which is not set. If it is set to false, that is on purpose.
 fn switched_off(neighbour: &Neighbour, link: &NeighbourConnection<'_>, own: &OwnLoginKeys) -> Vec<Finding> {
-    let is_unset = |key: &str| {
-        !key.is_empty() && neighbour.non_blank_setting(&format!("{}{key}", link.key_prefix)).is_none()
-    };
+    let is_unset = |key: &str| neighbour.non_blank_setting(&format!("{}{key}", link.key_prefix)).is_none();
     // Vector's `librdkafka_options` can set the protocol instead of a switch.
     if neighbour.settings.iter().any(|s| {
         s.key().starts_with(link.key_prefix)
@@ -49,17 +47,18 @@ fn switched_off(neighbour: &Neighbour, link: &NeighbourConnection<'_>, own: &Own
     }
     let login = own.login_settings(link.key_prefix, &neighbour.settings);
     // A mechanism alone is not a login.
-    let has_user = login.iter().any(|s| !s.key().ends_with(own.mechanism.0));
+    let has_user = login.iter().any(|s| !s.key().ends_with(own.mechanism));
     let mut out = Vec::new();
     if let Some(first) = login.first()
         && has_user
-        && is_unset(own.sasl_switch)
+        && let Some(switch) = own.sasl_switch
+        && is_unset(switch)
     {
-        out.push(without(neighbour, link, first, own.sasl_switch, "does not authenticate"));
+        out.push(without(neighbour, link, first, switch, "does not authenticate"));
     }
 
     // A program without a switch logs in if a user is set. KL862 reports a misspelt key for the user.
-    if own.sasl_switch.is_empty()
+    if own.sasl_switch.is_none()
         && let Some(password) = neighbour.non_blank_setting(&format!("{}{}", link.key_prefix, own.password))
         && neighbour.non_blank_setting(&format!("{}{}", link.key_prefix, own.user)).is_none()
         && lookalike(neighbour, link, own.user).is_none()
@@ -74,9 +73,10 @@ fn switched_off(neighbour: &Neighbour, link: &NeighbourConnection<'_>, own: &Own
     }
     let tls = own.settings_that_request_tls(link.key_prefix, &neighbour.settings);
     if let Some(first) = tls.first()
-        && is_unset(own.tls_switch)
+        && let Some(switch) = own.tls_switch
+        && is_unset(switch)
     {
-        out.push(without(neighbour, link, first, own.tls_switch, "does not encrypt its connections"));
+        out.push(without(neighbour, link, first, switch, "does not encrypt its connections"));
     }
     out
 }
@@ -229,8 +229,8 @@ fn of_connectors(cx: &WholeRun<'_>, worker: &Neighbour, main: &NeighbourConnecti
         return None;
     }
 
-    let found = worker.connections().filter(|link| link.connection.component.is_some()).find_map(|link| {
-        let LoginKeys::Kafka(prefixes) = link.connection.login else { return None };
+    let found = worker.connections().filter(|link| link.facts.component.is_some()).find_map(|link| {
+        let LoginKeys::Kafka(prefixes) = link.facts.login else { return None };
         without_protocol(worker, &link, prefixes).or_else(|| without_login(cx, worker, &link, prefixes))
     })?;
     if worker.non_blank_setting("connector.client.config.override.policy").is_some()
@@ -298,7 +298,7 @@ fn only_itself(cx: &WholeRun<'_>, neighbour: &Neighbour, main: &NeighbourConnect
         return None;
     }
     let inner: Vec<NeighbourConnection<'_>> =
-        neighbour.connections().filter(|link| link.connection.component.is_some()).collect();
+        neighbour.connections().filter(|link| link.facts.component.is_some()).collect();
     let is_plain = |link: &NeighbourConnection<'_>| {
         matches!(neighbour.credentials_of(link).protocol, LoginPart::Default(_))
     };
@@ -313,12 +313,12 @@ fn only_itself(cx: &WholeRun<'_>, neighbour: &Neighbour, main: &NeighbourConnect
     {
         return None;
     }
-    let mut who: Vec<&str> = inner.iter().filter_map(|link| link.connection.component).collect();
+    let mut who: Vec<&str> = inner.iter().filter_map(|link| link.facts.component).collect();
     who.dedup();
     let names: Vec<String> = inner
         .iter()
         .filter_map(|link| {
-            let LoginKeys::Kafka(prefixes) = &link.connection.login else { return None };
+            let LoginKeys::Kafka(prefixes) = &link.facts.login else { return None };
             let key = format!("{}security.protocol", prefixes.last()?);
             Some(if neighbour.process.is_some() { neighbour.program.variable_for_key(&key) } else { key })
         })

@@ -17,7 +17,7 @@ fn of_program(neighbour: &Neighbour) -> Option<Finding> {
     let file = neighbour.jaas_file.as_ref()?;
     // With a login of its own, the program does not need the file.
     let needs_it = neighbour.connections().any(|link| {
-        let LoginKeys::Kafka(prefixes) = &link.connection.login else { return false };
+        let LoginKeys::Kafka(prefixes) = &link.facts.login else { return false };
         let has_own = prefixes.iter().any(|p| {
             neighbour.non_blank_setting(&format!("{}{p}sasl.jaas.config", link.key_prefix)).is_some()
         });

@@ -6,7 +6,7 @@ use kraftlint_model::NeighbourConnection;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
-        for link in neighbour.connections().filter(|link| link.connection.component.is_none()) {
+        for link in neighbour.connections().filter(|link| link.facts.component.is_none()) {
             let entries = list::non_empty_elements(link.servers.value.slice());
             let found = entries.filter_map(|entry| {
                 let end = address::split_scheme(entry.as_str())?.0.len();

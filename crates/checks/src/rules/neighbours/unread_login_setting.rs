@@ -33,7 +33,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
     for neighbour in &cx.model.neighbours {
         for link in neighbour.connections() {
-            let found = match &link.connection.login {
+            let found = match &link.facts.login {
                 LoginKeys::Own(own) => misspelt(neighbour, &link, own),
                 LoginKeys::Kafka(prefixes) => {
                     prefixes.last().map_or_else(Vec::new, |p| unknown(neighbour, &link, p))
@@ -72,7 +72,8 @@ fn is_like(own: &str, name: &str) -> bool {
 
 /// For a program with its own keys.
 fn misspelt(neighbour: &Neighbour, link: &NeighbourConnection<'_>, own: &OwnLoginKeys) -> Vec<Finding> {
-    let keys = [own.user, own.password, own.mechanism.0, own.sasl_switch, own.tls_switch];
+    let switches = [own.sasl_switch, own.tls_switch].map(Option::unwrap_or_default);
+    let keys = [[own.user, own.password, own.mechanism].as_slice(), &switches].concat();
     let known = |s: &Setting| {
         let rest = s.key().strip_prefix(link.key_prefix).unwrap_or_default();
         keys.contains(&rest) || own.tls.iter().any(|mark| kraftlint_knowledge::neighbour::matches(rest, mark))

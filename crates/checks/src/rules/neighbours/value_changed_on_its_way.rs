@@ -30,7 +30,7 @@ fn finding(setting: &Setting, message: String, label: &'static str, help: String
 fn list(neighbour: &Neighbour) -> Vec<Finding> {
     let mut found = Vec::new();
     for link in neighbour.connections() {
-        let LoginKeys::Own(own) = &link.connection.login else { continue };
+        let LoginKeys::Own(own) = &link.facts.login else { continue };
         let set = own.login_settings(link.key_prefix, &neighbour.settings).into_iter();
         for setting in set.filter(|s| s.origin != SettingOrigin::File && s.value.as_str().contains(',')) {
             found.push(

@@ -3,7 +3,6 @@
 mod own_keys;
 
 pub use own_keys::OwnLoginKeys;
-pub(super) use own_keys::{NO_DEFAULT, NO_SWITCH};
 
 use crate::kafka::jaas;
 use crate::kafka::setting::{KafkaSettings, Setting};

@@ -11,52 +11,52 @@ const INSECURE: &str = ".insecure";
 /// The prefix of the settings that Vector passes to librdkafka unchanged.
 const LIBRDKAFKA_OPTIONS: &str = "librdkafka_options.";
 
-/// The switch of a program that has no key to enable SASL or TLS.
-pub(crate) const NO_SWITCH: &str = "";
-
-/// The default mechanism of a program that has none.
-pub(crate) const NO_DEFAULT: &str = "";
-
 /// A program's own keys for SASL and TLS.
+///
+/// The keys are relative to a `key_prefix`, which tells the connections of one program apart, such as `sinks.logs.` in Vector.
 #[derive(Debug)]
 pub struct OwnLoginKeys {
-    /// The boolean key that enables SASL, or `NO_SWITCH` if a user or a mechanism is enough.
-    pub sasl_switch: &'static str,
+    /// The boolean key that enables SASL, or `None` if a user or a mechanism is enough.
+    pub sasl_switch: Option<&'static str>,
     pub user: &'static str,
     pub password: &'static str,
-    /// The key of the SASL mechanism, and its default or `NO_DEFAULT`.
-    pub mechanism: (&'static str, &'static str),
-    /// The boolean key that enables TLS, or `NO_SWITCH` if one of `tls` is enough.
-    pub tls_switch: &'static str,
+    pub mechanism: &'static str,
+    /// The SASL mechanism that applies if `mechanism` is not set.
+    pub default_mechanism: Option<&'static str>,
+    /// The boolean key that enables TLS, or `None` if one of `tls` is enough.
+    pub tls_switch: Option<&'static str>,
     /// The keys for TLS. One that ends with a dot is a prefix. `….enabled: false` and `….insecure: true` turn TLS off.
     pub tls: &'static [&'static str],
 }
 
 impl OwnLoginKeys {
     /// Returns the settings for the user, password and mechanism that are not blank. They have no effect while `sasl_switch` is off.
-    pub fn login_settings<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Vec<&'s Setting> {
-        let (mechanism_key, _) = self.mechanism;
-        let keys = [self.user, self.password, mechanism_key];
-        keys.iter().filter_map(|key| non_blank_below(base, key, settings)).collect()
+    pub fn login_settings<'s>(&self, key_prefix: &str, settings: &'s KafkaSettings) -> Vec<&'s Setting> {
+        let keys = [self.user, self.password, self.mechanism];
+        keys.iter().filter_map(|key| non_blank_below(key_prefix, key, settings)).collect()
     }
 
     /// Returns the settings that ask for TLS, or none if another setting turns TLS off.
-    pub fn settings_that_request_tls<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Vec<&'s Setting> {
-        if self.setting_that_disables_tls(base, settings).is_some() {
+    pub fn settings_that_request_tls<'s>(
+        &self,
+        key_prefix: &str,
+        settings: &'s KafkaSettings,
+    ) -> Vec<&'s Setting> {
+        if self.setting_that_disables_tls(key_prefix, settings).is_some() {
             return Vec::new();
         }
         let is_off = |setting: &Setting| is_false(setting) && !setting.key().ends_with(INSECURE);
-        self.tls_settings(base, settings).filter(|setting| !is_off(setting)).collect()
+        self.tls_settings(key_prefix, settings).filter(|setting| !is_off(setting)).collect()
     }
 
     /// Returns the setting that turns TLS off, whatever the other TLS settings are.
     pub fn setting_that_disables_tls<'s>(
         &self,
-        base: &str,
+        key_prefix: &str,
         settings: &'s KafkaSettings,
     ) -> Option<&'s Setting> {
-        let has_ca = || self.tls_settings(base, settings).any(|setting| setting.key().contains(".ca_"));
-        self.tls_settings(base, settings).find(|setting| {
+        let has_ca = || self.tls_settings(key_prefix, settings).any(|setting| setting.key().contains(".ca_"));
+        self.tls_settings(key_prefix, settings).find(|setting| {
             let is_disabled = setting.key().ends_with(".enabled") && is_false(setting);
             let is_insecure =
                 setting.key().ends_with(INSECURE) && setting.value.known_str().is_some_and(is_true);
@@ -66,20 +66,27 @@ impl OwnLoginKeys {
     }
 
     /// Returns the TLS settings that are not blank.
-    fn tls_settings<'s>(&self, base: &str, settings: &'s KafkaSettings) -> impl Iterator<Item = &'s Setting> {
+    fn tls_settings<'s>(
+        &self,
+        key_prefix: &str,
+        settings: &'s KafkaSettings,
+    ) -> impl Iterator<Item = &'s Setting> {
         settings.iter().filter(move |setting| {
-            let key = setting.key().strip_prefix(base);
+            let key = setting.key().strip_prefix(key_prefix);
             key.is_some_and(|key| self.tls.iter().any(|pattern| matches(key, pattern))) && !is_blank(setting)
         })
     }
 
     /// Returns the setting that enables SASL in a program without a switch: the user, or a mechanism that needs no user.
-    fn setting_that_implies_sasl<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Option<&'s Setting> {
-        if let Some(user) = non_blank_below(base, self.user, settings) {
+    fn setting_that_implies_sasl<'s>(
+        &self,
+        key_prefix: &str,
+        settings: &'s KafkaSettings,
+    ) -> Option<&'s Setting> {
+        if let Some(user) = non_blank_below(key_prefix, self.user, settings) {
             return Some(user);
         }
-        let (mechanism_key, _) = self.mechanism;
-        let mechanism = non_blank_below(base, mechanism_key, settings)?;
+        let mechanism = non_blank_below(key_prefix, self.mechanism, settings)?;
         let name = mechanism.value.as_str().to_ascii_uppercase();
         let needs_user = name.starts_with("PLAIN") || name.starts_with("SCRAM");
         (!needs_user).then_some(mechanism)
@@ -87,17 +94,17 @@ impl OwnLoginKeys {
 
     pub(super) fn credentials<'s>(
         &self,
-        base: &str,
+        key_prefix: &str,
         settings: &'s KafkaSettings,
     ) -> ConnectionCredentials<'s> {
-        if keys_below(base, settings).any(is_unsupported_auth_key) {
+        if keys_below(key_prefix, settings).any(is_unsupported_auth_key) {
             return ConnectionCredentials::UNKNOWN;
         }
 
-        let implies_sasl = self.setting_that_implies_sasl(base, settings);
-        let implies_tls = self.settings_that_request_tls(base, settings).first().copied();
-        let sasl = FeatureState::of(self.sasl_switch, implies_sasl, base, settings);
-        let tls = FeatureState::of(self.tls_switch, implies_tls, base, settings);
+        let implies_sasl = self.setting_that_implies_sasl(key_prefix, settings);
+        let implies_tls = self.settings_that_request_tls(key_prefix, settings).first().copied();
+        let sasl = FeatureState::read(self.sasl_switch, implies_sasl, key_prefix, settings);
+        let tls = FeatureState::read(self.tls_switch, implies_tls, key_prefix, settings);
         let protocol = match (sasl, tls) {
             (FeatureState::Unknown, _) | (_, FeatureState::Unknown) => return ConnectionCredentials::UNKNOWN,
             (FeatureState::Off, FeatureState::Off) => return ConnectionCredentials::NONE,
@@ -108,36 +115,34 @@ impl OwnLoginKeys {
             (FeatureState::On(_), FeatureState::On(tls)) => LoginPart::decided("SASL_SSL", tls),
             (FeatureState::On(sasl), FeatureState::Off) => LoginPart::decided(
                 "SASL_PLAINTEXT",
-                self.setting_that_disables_tls(base, settings).unwrap_or(sasl),
+                self.setting_that_disables_tls(key_prefix, settings).unwrap_or(sasl),
             ),
         };
 
-        let get = |key: &str| non_blank_below(base, key, settings);
+        let get = |key: &str| non_blank_below(key_prefix, key, settings);
         ConnectionCredentials {
             protocol,
-            mechanism: self.sasl_mechanism(base, settings),
+            mechanism: self.sasl_mechanism(key_prefix, settings),
             user: get(self.user).map_or(LoginPart::Unknown, LoginPart::of),
             password: get(self.password).map_or(LoginPart::Unknown, LoginPart::of_password),
             is_guessed: false,
         }
     }
 
-    fn sasl_mechanism<'s>(&self, base: &str, settings: &'s KafkaSettings) -> LoginPart<DecidedBy<'s>> {
+    fn sasl_mechanism<'s>(&self, key_prefix: &str, settings: &'s KafkaSettings) -> LoginPart<DecidedBy<'s>> {
         // Vector passes `librdkafka_options."sasl.mechanism"` on to librdkafka.
-        if keys_below(base, settings)
+        if keys_below(key_prefix, settings)
             .any(|key| key.starts_with(LIBRDKAFKA_OPTIONS) && key.contains("sasl.mechanism"))
         {
             return LoginPart::Unknown;
         }
 
-        let (key, default) = self.mechanism;
-        match non_blank_below(base, key, settings).map(LoginPart::of) {
+        match non_blank_below(key_prefix, self.mechanism, settings).map(LoginPart::of) {
             Some(LoginPart::Set(DecidedBy { value, setting })) => {
                 LoginPart::decided(canonical_mechanism(value), setting)
             }
             Some(other) => other,
-            None if default == NO_DEFAULT => LoginPart::Unknown,
-            None => LoginPart::Default(default),
+            None => self.default_mechanism.map_or(LoginPart::Unknown, LoginPart::Default),
         }
     }
 }
@@ -151,12 +156,15 @@ enum FeatureState<'s> {
 }
 
 impl<'s> FeatureState<'s> {
-    /// Reads the boolean setting `switch`. With `NO_SWITCH`, the setting `implied_by` turns the feature on.
-    fn of(switch: &str, implied_by: Option<&'s Setting>, base: &str, settings: &'s KafkaSettings) -> Self {
-        if switch == NO_SWITCH {
-            return implied_by.map_or(Self::Off, Self::On);
-        }
-        let Some(setting) = non_blank_below(base, switch, settings) else { return Self::Off };
+    /// Reads the boolean setting `switch`. Without a switch, the setting `implied_by` turns the feature on.
+    fn read(
+        switch: Option<&str>,
+        implied_by: Option<&'s Setting>,
+        key_prefix: &str,
+        settings: &'s KafkaSettings,
+    ) -> Self {
+        let Some(switch) = switch else { return implied_by.map_or(Self::Off, Self::On) };
+        let Some(setting) = non_blank_below(key_prefix, switch, settings) else { return Self::Off };
         match setting.value.known_str() {
             Some(value) if is_true(value) => Self::On(setting),
             Some(_) => Self::Off,
@@ -173,14 +181,14 @@ fn is_unsupported_auth_key(key: &str) -> bool {
     is_passed_to_librdkafka || is_older_key || key.contains("kerberos.")
 }
 
-/// Returns the keys that start with `base`, without that prefix.
-fn keys_below<'s>(base: &str, settings: &'s KafkaSettings) -> impl Iterator<Item = &'s str> {
-    settings.iter().filter_map(move |setting| setting.key().strip_prefix(base))
+/// Returns the keys that start with `key_prefix`, without that prefix.
+fn keys_below<'s>(key_prefix: &str, settings: &'s KafkaSettings) -> impl Iterator<Item = &'s str> {
+    settings.iter().filter_map(move |setting| setting.key().strip_prefix(key_prefix))
 }
 
-/// Returns the setting whose key is `base` followed by `key`, unless it is blank.
-fn non_blank_below<'s>(base: &str, key: &str, settings: &'s KafkaSettings) -> Option<&'s Setting> {
-    non_blank_setting(settings, &format!("{base}{key}"))
+/// Returns the setting whose key is `key_prefix` followed by `key`, unless it is blank.
+fn non_blank_below<'s>(key_prefix: &str, key: &str, settings: &'s KafkaSettings) -> Option<&'s Setting> {
+    non_blank_setting(settings, &format!("{key_prefix}{key}"))
 }
 
 fn is_false(setting: &Setting) -> bool {

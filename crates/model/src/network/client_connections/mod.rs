@@ -94,7 +94,7 @@ impl<'m> ClientConnection<'m> {
         if program.has_unused_credentials(self.key) || self.is_dropped_by(program) {
             return Some(ConnectionCredentials::UNKNOWN);
         }
-        program.credentials(self.key)
+        program.own_credentials_for_setting(self.key)
     }
 
     /// Whether the program ignores this address, because its scheme is not the program's protocol. KL817 reports that.
@@ -104,7 +104,7 @@ impl<'m> ClientConnection<'m> {
         }
 
         let Some((scheme, _)) = address::split_scheme(self.address.as_str()) else { return false };
-        let Some(credentials) = program.credentials(self.key) else { return false };
+        let Some(credentials) = program.own_credentials_for_setting(self.key) else { return false };
         credentials.protocol.known().is_some_and(|protocol| !protocol.eq_ignore_ascii_case(scheme))
     }
 
@@ -133,7 +133,7 @@ impl<'m> ClientConnection<'m> {
         let has_address = |link: &NeighbourConnection<'_>| {
             let servers = link.servers.value.span();
             let is_inside = servers.start <= address_span.start && address_span.end <= servers.end;
-            servers.file == address_span.file && is_inside && link.connection.component.is_none()
+            servers.file == address_span.file && is_inside && link.facts.component.is_none()
         };
         for program in candidate_programs(model, cluster) {
             let Some(link) = program.connections().find(has_address) else { continue };

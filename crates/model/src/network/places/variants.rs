@@ -16,37 +16,41 @@ impl Model {
         if other == project || self.deployments.get(other).is_none_or(|other| other.is_kubernetes()) {
             return false;
         }
-        self.repeats_nodes(project, other, host) || self.competes_for_host(project, other, host)
+        self.repeats_nodes(project, other, host) || self.competes_for_resources(project, other, host)
     }
 
-    /// Returns `true` if both projects define the same nodes: at least two with the same id and service name, or one if the projects are
-    /// in one folder and `project` has all of its voters.
+    /// Returns `true` if both projects define the same nodes: two or more with the same id and service name, or one that is an
+    /// [alternative](Model::is_alternative) of the other project's node with its id.
     fn repeats_nodes(&self, project: DeploymentRef, other: DeploymentRef, host: &str) -> bool {
         let by_id: HashMap<i32, &Node> =
             self.nodes_of(project).filter_map(|node| Some((node.id()?, node))).collect();
         let mut repeated_services = 0;
         for theirs in self.nodes_of(other) {
             let Some(ours) = theirs.id().and_then(|id| by_id.get(&id)) else { continue };
-            let has_same_service_name = self.service_name(ours) == self.service_name(theirs);
-            repeated_services += usize::from(has_same_service_name);
-
-            // Our node claims the name that the other project gives to the service with the same id.
-            let is_renamed = self.claims(ours, host) && self.service_name(theirs) == Some(host);
-            // The files of two machines may repeat one node by mistake, but then they lack voters.
-            let is_alternative = (has_same_service_name || is_renamed)
-                && ours.folder == theirs.folder
-                && self.has_all_voters(project, ours);
-            if is_alternative || repeated_services > 1 {
+            repeated_services += usize::from(self.service_name(ours) == self.service_name(theirs));
+            if repeated_services > 1 || self.is_alternative(project, ours, theirs, host) {
                 return true;
             }
         }
         false
     }
 
-    /// Whether two complete clusters in one folder cannot run together, because their nodes need the same host port or container name.
-    fn competes_for_host(&self, project: DeploymentRef, other: DeploymentRef, host: &str) -> bool {
-        let named = self.process_with_host_name(other, host).and_then(|at| self.node_of(at));
-        let Some((ours, theirs)) = self.nodes_of(project).next().zip(named) else { return false };
+    /// Returns `true` if `ours`, a node of `project`, replaces `theirs`, which has the same id. Both must be in one folder, and have the
+    /// same service name, unless `theirs` is called `host` and `ours` claims that name.
+    fn is_alternative(&self, project: DeploymentRef, ours: &Node, theirs: &Node, host: &str) -> bool {
+        let has_same_service_name = self.service_name(ours) == self.service_name(theirs);
+        let is_renamed = self.claims(ours, host) && self.service_name(theirs) == Some(host);
+        // The files of two machines may repeat one node by mistake, but then they lack voters.
+        (has_same_service_name || is_renamed)
+            && ours.folder == theirs.folder
+            && self.has_all_voters(project, ours)
+    }
+
+    /// Whether two complete clusters in one folder cannot run together, because their nodes need the same published port or container name.
+    fn competes_for_resources(&self, project: DeploymentRef, other: DeploymentRef, host: &str) -> bool {
+        let node_called_host =
+            self.process_with_host_name(other, host).and_then(|process| self.node_of(process));
+        let Some((ours, theirs)) = self.nodes_of(project).next().zip(node_called_host) else { return false };
         if ours.folder != theirs.folder
             || !self.has_all_voters(project, ours)
             || !self.has_all_voters(other, theirs)

@@ -52,7 +52,7 @@ impl<'m> Java<'m> {
             return Some(Java { name: caller_of(connection), settings, inside: None });
         }
         let (neighbour, link) = connection.program_connections(cx.model).next()?;
-        let LoginKeys::Kafka(prefixes) = link.connection.login else { return None };
+        let LoginKeys::Kafka(prefixes) = link.facts.login else { return None };
         let is_known = neighbour.is_complete
             && neighbour.is_started_by_image
             && neighbour.program.parser == PropertiesParser::Java

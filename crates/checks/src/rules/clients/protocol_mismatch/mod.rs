@@ -21,7 +21,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         // The producers and consumers of a Connect worker have logins of their own.
         let found = found.or_else(|| {
             let mut inner = connection.program_connections(cx.model).filter(|(n, link)| {
-                link.connection.component.is_some()
+                link.facts.component.is_some()
                     && !n.settings.iter().any(|s| s.key().ends_with("er.bootstrap.servers"))
             });
             let finding = inner.find_map(|(worker, link)| {
@@ -148,7 +148,7 @@ fn switches(
     let link =
         program.connections().find(|link| link.servers.value.span().contains(connection.address.span()))?;
     let differs = |part: &str| speaks.contains(part) != wanted.contains(part);
-    let keys = match &link.connection.login {
+    let keys = match &link.facts.login {
         login::LoginKeys::Kafka(prefixes) => {
             // The finding points to the line of the file, and no variable has to change.
             if is_in_file {
@@ -162,7 +162,7 @@ fn switches(
             let needed = [(own.sasl_switch, "SASL"), (own.tls_switch, "SSL")]
                 .into_iter()
                 .filter(|(_, part)| differs(part));
-            needed.map(|(key, _)| (!key.is_empty()).then(|| key.to_owned())).collect::<Option<_>>()?
+            needed.map(|(key, _)| key.map(str::to_owned)).collect::<Option<_>>()?
         }
         login::LoginKeys::Opaque(_) => return None,
     };

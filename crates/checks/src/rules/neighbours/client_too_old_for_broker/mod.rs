@@ -81,7 +81,7 @@ fn old_release(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Finding> {
         return None;
     }
     let first = neighbour.program.connections.first()?;
-    neighbour.connections().find(|link| std::ptr::eq(link.connection, first))?;
+    neighbour.connections().find(|link| std::ptr::eq(link.facts, first))?;
     let image = cx.model.process(neighbour.process?)?.image.as_ref()?;
     neighbour::of_image(image.as_str())?;
     let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();

@@ -11,7 +11,7 @@ pub(super) fn configured_addresses(model: &Model, process_ref: ProcessRef) -> Ve
     let Some(neighbour) = model.neighbour_of(process_ref).filter(|neighbour| neighbour.is_complete) else {
         return Vec::new();
     };
-    let own_links = neighbour.connections().filter(|link| link.connection.component.is_none());
+    let own_links = neighbour.connections().filter(|link| link.facts.component.is_none());
     own_links.map(|link| (link.servers.name.clone(), link.servers.value.clone())).collect()
 }
 
