@@ -1,6 +1,6 @@
-//! Turns `src/compose/schema/schema.json` and `casts.tsv` into `$OUT_DIR/schema.rs`: a static table, so that the program reads no JSON when it starts.
+//! Turns Compose's `schema.json` and `casts.tsv` into static tables in `$OUT_DIR/schema.rs`, so that kraftlint parses no JSON at startup.
 //!
-//! `src/compose/schema/table.rs` includes the result and defines its types. Anything unknown in the schema stops the build.
+//! `src/compose/schema/table.rs` includes the result and defines its types. An unknown keyword, type or pattern stops the build.
 
 use std::collections::{BTreeMap, HashMap};
 use std::fmt::Write as _;
@@ -10,10 +10,10 @@ use std::process::exit;
 
 use serde_json::{Map, Value};
 
-const SOURCE: &str = "src/compose/schema/schema.json";
-const CASTS: &str = "src/compose/schema/casts.tsv";
+const SCHEMA_FILE: &str = "src/compose/schema/schema.json";
+const CASTS_FILE: &str = "src/compose/schema/casts.tsv";
 
-/// The patterns that occur, each with its name in `table.rs`.
+/// The regular expressions in the schema, each with the variant of `SchemaPattern` that implements it.
 const PATTERNS: [(&str, &str); 7] = [
     ("^x-", "Extension"),
     ("^.+$", "NotEmpty"),
@@ -28,8 +28,8 @@ const PATTERNS: [(&str, &str); 7] = [
     ("[a-zA-Z0-9][a-zA-Z0-9_.-]+", "ContainerName"),
 ];
 
-/// The keywords of a schema; the last ones are not used.
-const WORDS: [&str; 17] = [
+/// The JSON Schema keywords that may occur. `anyOf`, which only the `triggers` of a job have, is accepted but not enforced.
+const KEYWORDS: [&str; 17] = [
     "type",
     "properties",
     "patternProperties",
@@ -51,207 +51,248 @@ const WORDS: [&str; 17] = [
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
-    println!("cargo::rerun-if-changed={SOURCE}");
-    println!("cargo::rerun-if-changed={CASTS}");
-    let (Some(root), Some(out)) = (std::env::var_os("CARGO_MANIFEST_DIR"), std::env::var_os("OUT_DIR"))
+    println!("cargo::rerun-if-changed={SCHEMA_FILE}");
+    println!("cargo::rerun-if-changed={CASTS_FILE}");
+    let (Some(package_dir), Some(out_dir)) =
+        (std::env::var_os("CARGO_MANIFEST_DIR"), std::env::var_os("OUT_DIR"))
     else {
         fail("cargo did not set CARGO_MANIFEST_DIR and OUT_DIR")
     };
-    let text = fs::read_to_string(Path::new(&root).join(SOURCE)).unwrap_or_else(|e| fail(&e.to_string()));
-    let whole: Value = serde_json::from_str(&text).unwrap_or_else(|e| fail(&e.to_string()));
-    let definitions = match whole.get("$defs") {
-        Some(Value::Object(definitions)) => definitions,
-        _ => fail("it has no `$defs`"),
+    let read = |file: &str| {
+        fs::read_to_string(Path::new(&package_dir).join(file))
+            .unwrap_or_else(|error| fail(&error.to_string()))
     };
-    let mut table = Table::default();
-    // They refer to each other, so each needs its row before any is read.
-    for (at, name) in definitions.keys().enumerate() {
-        table.rows.push(String::new());
-        table.definitions.insert(name, at);
+
+    let schema: Value =
+        serde_json::from_str(&read(SCHEMA_FILE)).unwrap_or_else(|error| fail(&error.to_string()));
+    let Some(Value::Object(definitions)) = schema.get("$defs") else { fail("it has no `$defs`") };
+
+    let mut tables = Tables::default();
+    tables.add_definitions(definitions);
+    tables.add_casts(&read(CASTS_FILE));
+    if let Err(error) = fs::write(Path::new(&out_dir).join("schema.rs"), tables.into_code()) {
+        fail(&error.to_string());
     }
-    for (at, schema) in definitions.values().enumerate() {
-        let row = table.row(schema);
-        if let Some(reserved) = table.rows.get_mut(at) {
-            *reserved = row;
+}
+
+/// The tables that are being generated. Each row is a Rust expression.
+#[derive(Default)]
+struct Tables<'s> {
+    /// A `SchemaNode` for each schema. The definitions in `$defs` come first.
+    nodes: Vec<String>,
+    node_by_definition: BTreeMap<&'s str, usize>,
+    /// The index of each node other than a definition, so that fields with equal schemas share a node.
+    node_by_code: HashMap<String, usize>,
+    casts: Vec<String>,
+    /// The concatenation of all keys and other strings that the rows refer to.
+    names: String,
+    schemas: ListTable,
+    properties: ListTable,
+    patterns: ListTable,
+    words: ListTable,
+}
+
+impl<'s> Tables<'s> {
+    /// Adds a node for each schema in `$defs`, and for the schemas nested in them.
+    fn add_definitions(&mut self, definitions: &'s Map<String, Value>) {
+        // Definitions refer to each other, so all of them need an index before the first is converted.
+        for (index, name) in definitions.keys().enumerate() {
+            self.nodes.push(String::new());
+            self.node_by_definition.insert(name, index);
+        }
+        for (index, schema) in definitions.values().enumerate() {
+            let code = self.node_code(schema);
+            if let Some(reserved) = self.nodes.get_mut(index) {
+                *reserved = code;
+            }
         }
     }
-    let casts = fs::read_to_string(Path::new(&root).join(CASTS)).unwrap_or_else(|e| fail(&e.to_string()));
-    let mut casts: Vec<&str> = casts.lines().filter(|line| !line.starts_with('#')).collect();
-    let field = |line: &&str| line.find(['.', '\t']).map(|end| (end, line.get(..end).map(str::to_owned)));
-    casts.sort_by_key(field);
-    let casts = casts.into_iter().map(|line| table.cast(line)).collect();
-    let service = table.definitions.get("service").copied().unwrap_or_else(|| fail("it has no `service`"));
-    let mut definitions: Vec<(&str, usize)> =
-        table.definitions.iter().map(|(name, at)| (*name, *at)).collect();
-    definitions.sort_by_key(|(name, _)| name.len());
-    let definitions: Vec<String> =
-        definitions.into_iter().map(|(name, at)| format!("({}, Schema({at}))", table.word(name))).collect();
-    let mut code =
-        format!("static NAMES: &str = {:?};\n\nconst SERVICE: Schema = Schema({service});\n", table.names);
-    let lists = [
-        ("NODES: [SchemaNode", &table.rows),
-        ("CASTS: [CastRow", &casts),
-        ("DEFINITIONS: [(Word, Schema)", &definitions),
-        ("SCHEMAS: [Schema", &table.schemas.items),
-        ("PROPERTIES: [(Word, Schema)", &table.properties.items),
-        ("PATTERNS: [(SchemaPattern, Schema)", &table.patterns.items),
-        ("WORDS: [Word", &table.words.items),
-    ];
-    for (head, rows) in lists {
-        _ = writeln!(code, "\nstatic {head}; {}] = [\n    {},\n];", rows.len(), rows.join(",\n    "));
+
+    /// Adds a row for each line of `casts.tsv`, which has a dotted path, a target type and the time of the conversion.
+    fn add_casts(&mut self, tsv: &str) {
+        let mut lines: Vec<&str> = tsv.lines().filter(|line| !line.starts_with('#')).collect();
+        // Lookups compare the first part of the path by its length, and then by its bytes.
+        lines.sort_by_key(|line| line.find(['.', '\t']).map(|end| (end, line.get(..end))));
+
+        for line in lines {
+            let [path, target, time] = line.split('\t').collect::<Vec<_>>()[..] else {
+                fail(&format!("not a row of casts: {line:?}"))
+            };
+            let mut parts = path.split('.').map(|part| self.add_name(part));
+            let field = parts.next().unwrap_or_default();
+            let later_parts = parts.collect();
+            let below = self.words.add(later_parts);
+            self.casts.push(format!(
+                "CastRow {{ field: {field}, below: {below}, cast: CastTarget::{target}, moment: CastTime::{time} }}"
+            ));
+        }
     }
-    if let Err(e) = fs::write(Path::new(&out).join("schema.rs"), code) {
-        fail(&e.to_string());
+
+    /// Returns the contents of `schema.rs`.
+    fn into_code(mut self) -> String {
+        let Some(&service) = self.node_by_definition.get("service") else { fail("it has no `service`") };
+        let mut definitions = Vec::from_iter(self.node_by_definition.clone());
+        definitions.sort_by_key(|(name, _)| name.len());
+        let definitions = self.named_schema_rows(definitions);
+
+        let mut code =
+            format!("static NAMES: &str = {:?};\n\nconst SERVICE: Schema = Schema({service});\n", self.names);
+        let statics = [
+            ("NODES", "SchemaNode", &self.nodes),
+            ("CASTS", "CastRow", &self.casts),
+            ("DEFINITIONS", "(Word, Schema)", &definitions),
+            ("SCHEMAS", "Schema", &self.schemas.rows),
+            ("PROPERTIES", "(Word, Schema)", &self.properties.rows),
+            ("PATTERNS", "(SchemaPattern, Schema)", &self.patterns.rows),
+            ("WORDS", "Word", &self.words.rows),
+        ];
+        for (name, row_type, rows) in statics {
+            let body = rows.join(",\n    ");
+            _ = writeln!(code, "\nstatic {name}: [{row_type}; {}] = [\n    {body},\n];", rows.len());
+        }
+        code
     }
-}
 
-#[derive(Default)]
-struct Table<'s> {
-    rows: Vec<String>,
-    /// Rows of the definitions by name.
-    definitions: BTreeMap<&'s str, usize>,
-    /// Rows by schema, without the definitions: many fields have the same one.
-    known: HashMap<String, usize>,
-    /// All names, joined.
-    names: String,
-    schemas: List,
-    properties: List,
-    patterns: List,
-    words: List,
-}
-
-/// The items of many rows. Equal lists are stored once.
-#[derive(Default)]
-struct List {
-    items: Vec<String>,
-    runs: HashMap<Vec<String>, usize>,
-}
-
-impl List {
-    /// The start and end of each list.
-    fn put(&mut self, items: Vec<String>) -> String {
-        let len = items.len();
-        let from = *self.runs.entry(items).or_insert_with_key(|items| {
-            self.items.extend_from_slice(items);
-            self.items.len() - items.len()
-        });
-        format!("Rows({from}, {})", from + len)
-    }
-}
-
-impl<'s> Table<'s> {
-    /// The row for `schema`, added if it is new.
-    fn put(&mut self, schema: &'s Value) -> usize {
+    /// Returns the index of the node for `schema`, and adds the node if it is new. A `$ref` gives the node of its definition.
+    fn add_node(&mut self, schema: &'s Value) -> usize {
         if let Some(reference) = schema.get("$ref").and_then(Value::as_str) {
             let name = reference.strip_prefix("#/$defs/").unwrap_or(reference);
-            return *self
-                .definitions
-                .get(name)
-                .unwrap_or_else(|| fail(&format!("unknown reference {reference}")));
+            let Some(&index) = self.node_by_definition.get(name) else {
+                fail(&format!("unknown reference {reference}"))
+            };
+            return index;
         }
-        let row = self.row(schema);
-        if let Some(at) = self.known.get(&row) {
-            return *at;
-        }
-        self.rows.push(row.clone());
-        self.known.insert(row, self.rows.len() - 1);
-        self.rows.len() - 1
+
+        let code = self.node_code(schema);
+        *self.node_by_code.entry(code).or_insert_with_key(|code| {
+            self.nodes.push(code.clone());
+            self.nodes.len() - 1
+        })
     }
 
-    fn row(&mut self, schema: &'s Value) -> String {
+    /// Returns the `SchemaNode` expression for `schema`, and adds the nodes, lists and names that it refers to.
+    fn node_code(&mut self, schema: &'s Value) -> String {
         let Value::Object(schema) = schema else { fail(&format!("not a schema: {schema}")) };
-        if let Some(word) = schema.keys().find(|k| !WORDS.contains(&k.as_str())) {
-            fail(&format!("unknown word {word:?}"));
+        if let Some(keyword) = schema.keys().find(|key| !KEYWORDS.contains(&key.as_str())) {
+            fail(&format!("unknown word {keyword:?}"));
         }
-        let types = match schema.get("type") {
-            Some(Value::Array(many)) => many.as_slice(),
-            Some(one) => std::slice::from_ref(one),
-            None => &[],
+
+        let one_of = self.add_schema_list(schema, "oneOf");
+        let all_of = self.add_schema_list(schema, "allOf");
+        let property_nodes = self.add_schema_map(schema, "properties");
+        let property_rows = self.named_schema_rows(property_nodes);
+        let pattern_rows = self
+            .add_schema_map(schema, "patternProperties")
+            .into_iter()
+            .map(|(pattern, index)| format!("(SchemaPattern::{}, Schema({index}))", pattern_name(pattern)))
+            .collect();
+        let items = schema
+            .get("items")
+            .map_or("None".to_owned(), |item| format!("Some(Schema({}))", self.add_node(item)));
+        let required = self.add_string_list(schema, "required");
+        let enum_values = self.add_string_list(schema, "enum");
+        let properties = self.properties.add(property_rows);
+        let patterns = self.patterns.add(pattern_rows);
+
+        let types = type_bits(schema);
+        let is_false = |keyword: &str| schema.get(keyword) == Some(&Value::Bool(false));
+        let is_closed = is_false("additionalProperties") || is_false("unevaluatedProperties");
+        let is_unique = schema.get("uniqueItems") == Some(&Value::Bool(true));
+        let pattern = match schema.get("pattern").and_then(Value::as_str) {
+            Some(pattern) => format!("Some(SchemaPattern::{})", pattern_name(pattern)),
+            None => "None".to_owned(),
         };
-        let is_false = |word: &str| schema.get(word) == Some(&Value::Bool(false));
-        let number = |word: &str, none: &str| match schema.get(word) {
-            Some(n) => n.as_i64().unwrap_or_else(|| fail("a bound is not a whole number")).to_string(),
-            None => none.to_owned(),
-        };
-        let pattern = schema.get("pattern").and_then(Value::as_str);
-        let (one_of, all_of) = (self.list(schema, "oneOf"), self.list(schema, "allOf"));
-        let properties = self.map(schema, "properties");
-        let properties: Vec<String> =
-            properties.into_iter().map(|(name, at)| format!("({}, Schema({at}))", self.word(name))).collect();
-        let patterns = self.map(schema, "patternProperties").into_iter();
-        let patterns =
-            patterns.map(|(p, at)| format!("(SchemaPattern::{}, Schema({at}))", pattern_name(p))).collect();
-        let items = schema.get("items").map(|s| format!("Schema({})", self.put(s)));
-        let bits: Vec<String> = types.iter().map(|t| format!("1 << {} as u8", type_name(t))).collect();
-        let bits = bits.join(" | ");
-        let (required, words) = (self.texts(schema, "required"), self.texts(schema, "enum"));
+        let minimum = schema.get("minimum").map_or("i64::MIN".to_owned(), integer_code);
+        let maximum = schema.get("maximum").map_or("i64::MAX".to_owned(), integer_code);
         format!(
-            "SchemaNode {{ types: JsonTypes({}), one_of: {one_of}, all_of: {all_of}, properties: {}, patterns: {}, closed: {}, required: \
-             {required}, items: {}, unique: {}, words: {words}, pattern: {}, minimum: {}, maximum: {} }}",
-            if bits.is_empty() { "0" } else { bits.as_str() },
-            self.properties.put(properties),
-            self.patterns.put(patterns),
-            is_false("additionalProperties") || is_false("unevaluatedProperties"),
-            items.map_or("None".to_owned(), |s| format!("Some({s})")),
-            schema.get("uniqueItems") == Some(&Value::Bool(true)),
-            pattern.map_or("None".to_owned(), |p| format!("Some(SchemaPattern::{})", pattern_name(p))),
-            number("minimum", "i64::MIN"),
-            number("maximum", "i64::MAX"),
+            "SchemaNode {{ types: JsonTypes({types}), one_of: {one_of}, all_of: {all_of}, properties: {properties}, \
+             patterns: {patterns}, closed: {is_closed}, required: {required}, items: {items}, unique: {is_unique}, \
+             words: {enum_values}, pattern: {pattern}, minimum: {minimum}, maximum: {maximum} }}"
         )
     }
 
-    fn list(&mut self, schema: &'s Map<String, Value>, word: &str) -> String {
-        let all = schema.get(word).and_then(Value::as_array).into_iter().flatten();
-        let rows = all.map(|s| format!("Schema({})", self.put(s))).collect();
-        self.schemas.put(rows)
+    /// Adds the array of schemas under `keyword`, such as `oneOf`, and returns the expression for its range of rows.
+    fn add_schema_list(&mut self, schema: &'s Map<String, Value>, keyword: &str) -> String {
+        let children = schema.get(keyword).and_then(Value::as_array).into_iter().flatten();
+        let rows = children.map(|child| format!("Schema({})", self.add_node(child))).collect();
+        self.schemas.add(rows)
     }
 
-    /// The rows of a mapping of schemas, sorted by the names it had, shorter ones first.
-    fn map(&mut self, schema: &'s Map<String, Value>, word: &str) -> Vec<(&'s str, usize)> {
-        let all = schema.get(word).and_then(Value::as_object).into_iter().flatten();
-        let sorted: BTreeMap<(usize, &'s str), &'s Value> =
-            all.map(|(name, s)| ((name.len(), name.as_str()), s)).collect();
-        sorted.into_iter().map(|((_, name), s)| (name, self.put(s))).collect()
+    /// Adds the schemas in the object under `keyword`, and returns each key with the index of its node, sorted by length and then by bytes.
+    fn add_schema_map(&mut self, schema: &'s Map<String, Value>, keyword: &str) -> Vec<(&'s str, usize)> {
+        let mut children =
+            Vec::from_iter(schema.get(keyword).and_then(Value::as_object).into_iter().flatten());
+        children.sort_by_key(|&(key, _)| (key.len(), key));
+        children.into_iter().map(|(key, child)| (key.as_str(), self.add_node(child))).collect()
     }
 
-    fn texts(&mut self, schema: &Map<String, Value>, word: &str) -> String {
-        let all = schema.get(word).and_then(Value::as_array).into_iter().flatten();
-        let text = |t: &Value| match t.as_str() {
-            Some(text) => text.to_owned(),
-            None => fail(&format!("`{word}` has an item that is not a string: {t}")),
-        };
-        let words: Vec<String> = all.map(text).collect();
-        let words = words.iter().map(|w| self.word(w)).collect();
-        self.words.put(words)
+    /// Adds the array of strings under `keyword`, such as `required`, and returns the expression for its range of rows.
+    fn add_string_list(&mut self, schema: &Map<String, Value>, keyword: &str) -> String {
+        let mut rows = Vec::new();
+        for item in schema.get(keyword).and_then(Value::as_array).into_iter().flatten() {
+            let Some(text) = item.as_str() else {
+                fail(&format!("`{keyword}` has an item that is not a string: {item}"))
+            };
+            rows.push(self.add_name(text));
+        }
+        self.words.add(rows)
     }
 
-    /// The row for one cast.
-    fn cast(&mut self, line: &str) -> String {
-        let [way, cast, moment] = line.split('\t').collect::<Vec<_>>()[..] else {
-            fail(&format!("not a row of casts: {line:?}"))
-        };
-        let mut parts = way.split('.').map(|part| self.word(part));
-        let field = parts.next().unwrap_or_default();
-        let below = parts.collect();
-        let below = self.words.put(below);
-        format!(
-            "CastRow {{ field: {field}, below: {below}, cast: CastTarget::{cast}, moment: CastTime::{moment} }}"
-        )
+    /// Returns a row for each pair of a name and the index of its node, and adds the names.
+    fn named_schema_rows(&mut self, nodes: Vec<(&str, usize)>) -> Vec<String> {
+        nodes.into_iter().map(|(name, index)| format!("({}, Schema({index}))", self.add_name(name))).collect()
     }
 
-    /// The position of a name in all names.
-    fn word(&mut self, name: &str) -> String {
-        let at = self.names.find(name).unwrap_or_else(|| {
+    /// Appends `name` to `names` unless it already occurs there, and returns the expression for its offset and length.
+    fn add_name(&mut self, name: &str) -> String {
+        let offset = self.names.find(name).unwrap_or_else(|| {
             self.names.push_str(name);
             self.names.len() - name.len()
         });
-        format!("Word({at}, {})", name.len())
+        format!("Word({offset}, {})", name.len())
     }
 }
 
+/// A table that stores many lists one after another. Equal lists are stored once.
+#[derive(Default)]
+struct ListTable {
+    rows: Vec<String>,
+    start_by_list: HashMap<Vec<String>, usize>,
+}
+
+impl ListTable {
+    /// Appends `list` unless it was added before, and returns the expression for its range, such as `Rows(4, 6)`.
+    fn add(&mut self, list: Vec<String>) -> String {
+        let length = list.len();
+        let start = *self.start_by_list.entry(list).or_insert_with_key(|list| {
+            self.rows.extend_from_slice(list);
+            self.rows.len() - length
+        });
+        format!("Rows({start}, {})", start + length)
+    }
+}
+
+/// Returns the expression for the bit set of the types that `schema` lists, which is `0` if it lists none.
+fn type_bits(schema: &Map<String, Value>) -> String {
+    let types = match schema.get("type") {
+        Some(Value::Array(types)) => types.as_slice(),
+        Some(single_type) => std::slice::from_ref(single_type),
+        None => &[],
+    };
+    if types.is_empty() {
+        return "0".to_owned();
+    }
+    Vec::from_iter(types.iter().map(|name| format!("1 << {} as u8", type_name(name)))).join(" | ")
+}
+
+fn integer_code(bound: &Value) -> String {
+    bound.as_i64().unwrap_or_else(|| fail("a bound is not a whole number")).to_string()
+}
+
+/// Returns the name of the variant of `SchemaPattern` for a regular expression.
 fn pattern_name(pattern: &str) -> &'static str {
-    let known = PATTERNS.iter().find(|(text, _)| *text == pattern);
-    known.map_or_else(|| fail(&format!("unknown pattern {pattern:?}")), |(_, name)| name)
+    let entry = PATTERNS.iter().find(|(text, _)| *text == pattern);
+    entry.map_or_else(|| fail(&format!("unknown pattern {pattern:?}")), |(_, name)| name)
 }
 
 fn type_name(name: &Value) -> &'static str {
@@ -269,6 +310,6 @@ fn type_name(name: &Value) -> &'static str {
 
 #[expect(clippy::exit, reason = "a build script says what is wrong and stops")]
 fn fail(message: &str) -> ! {
-    println!("cargo::error={SOURCE}: {message}");
+    println!("cargo::error={SCHEMA_FILE}: {message}");
     exit(1)
 }

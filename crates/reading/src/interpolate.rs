@@ -95,7 +95,7 @@ pub fn interpolate<'v>(
     let mut output = Text::empty_at(if is_whole_text { text.text().place() } else { text.span() });
 
     let mut interpolator =
-        Interpolator { source: text, lookup, unset, unused_words: 0, problems: Vec::new() };
+        Interpolator { source: text, lookup, unset, unused_word_depth: 0, problems: Vec::new() };
     interpolator.expand(0..text.as_str().len(), 0, &mut output);
     InterpolatedText { text: output, problems: interpolator.problems }
 }
@@ -149,7 +149,7 @@ struct Interpolator<'a, 'v> {
     lookup: &'a dyn Fn(&str) -> VariableValue<'v>,
     unset: UnsetReplacement,
     /// The number of enclosing words that do not take effect, such as the default of a set variable. Problems in them are not reported.
-    unused_words: u32,
+    unused_word_depth: u32,
     problems: Vec<InterpolationProblem>,
 }
 
@@ -310,9 +310,9 @@ impl Interpolator<'_, '_> {
 
     /// Expands a word that does not take effect, and discards the result and the problems. `lookup` still sees the word's variables.
     fn expand_unused(&mut self, word: Range<usize>, depth: u32) {
-        self.unused_words += 1;
+        self.unused_word_depth += 1;
         self.expand_separately(word, depth);
-        self.unused_words -= 1;
+        self.unused_word_depth -= 1;
     }
 
     fn expand_separately(&mut self, word: Range<usize>, depth: u32) -> Text {
@@ -332,7 +332,7 @@ impl Interpolator<'_, '_> {
     }
 
     fn report(&mut self, span: Span, kind: InterpolationProblemKind) {
-        if self.unused_words == 0 {
+        if self.unused_word_depth == 0 {
             self.problems.push(InterpolationProblem { span, kind });
         }
     }

@@ -115,7 +115,8 @@ pub fn is_retired(path: &str) -> bool {
     words(path).any(|word| RETIRED_WORDS.contains(&without_number(word)))
 }
 
-/// Returns `true` if the name suggests that the file is only there to be copied or read, as `.env.example` does.
+/// Returns `true` if the name suggests that the file is not used as it is: a sample such as `.env.example`, a Jinja template,
+/// a Markdown document, or a backup with the word `bak` or `old`.
 pub fn is_sample(file: &str) -> bool {
     words(path::file_name(file))
         .any(|word| SAMPLE_WORDS.contains(&word) || matches!(word, "j2" | "md" | "bak" | "old"))

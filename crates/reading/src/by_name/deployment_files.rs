@@ -15,18 +15,21 @@ pub fn has_ansible_variables(file: &str) -> bool {
     folders.any(|folder| matches!(folder, "defaults" | "group_vars" | "host_vars" | "vars"))
 }
 
-/// Returns `true` for the input of a deployment tool, such as Terraform or Nomad, that kraftlint does not evaluate.
+/// Returns `true` for the input of a deployment tool that kraftlint does not evaluate, such as Terraform or Nomad.
+///
+/// That includes files with tasks, such as a `Jenkinsfile`, and scripts without an extension, such as `deploy`.
 pub fn is_for_provisioning(file: &str) -> bool {
     let (name, extension) = (path::file_name(file), extension(file));
-    let is_for_machines =
+    let describes_machines =
         matches!(extension, "tf" | "tfvars" | "tftpl" | "bicep" | "nix" | "pp" | "sls" | "bu");
-    let is_for_workloads = matches!(extension, "hcl" | "nomad" | "jsonnet" | "libsonnet" | "cue");
-    let has_tasks = matches!(name, "Vagrantfile" | "Jenkinsfile" | "Justfile" | "justfile" | "Tiltfile");
-    let is_script = matches!(name, "bootstrap" | "deploy" | "install" | "provision" | "setup");
-    is_for_machines || is_for_workloads || has_tasks || is_script
+    let describes_workloads = matches!(extension, "hcl" | "nomad" | "jsonnet" | "libsonnet" | "cue");
+    let defines_tasks = matches!(name, "Vagrantfile" | "Jenkinsfile" | "Justfile" | "justfile" | "Tiltfile");
+    let is_setup_script = matches!(name, "bootstrap" | "deploy" | "install" | "provision" | "setup");
+    describes_machines || describes_workloads || defines_tasks || is_setup_script
 }
 
-/// Returns `true` for a file that an unsupported tool may deploy: the input of a provisioning tool, or a template.
+/// Returns `true` for a file that an unsupported tool may deploy: the input of a provisioning tool, a template other than an env file,
+/// or a JSON file with a name such as `kafka-task.json`.
 pub fn is_for_unsupported_tool(file: &str) -> bool {
     if extension(file) != "json" {
         // `.env.template` is a sample to copy, and not the input of a tool.

@@ -140,6 +140,8 @@ fn is_numbered_non_host(word: &str) -> bool {
 }
 
 /// Returns the first word in the path of a script which suggests that not every host runs it, such as `bootstrap` or `join`.
+///
+/// Words for another setup count too, such as `dev`, `tests`, `examples` or `old`.
 pub fn host_restricting_word(script: &str) -> Option<&str> {
     const FIRST_HOST_WORDS: [&str; 6] = ["bootstrap", "first", "leader", "master", "primary", "seed"];
     const ADDED_OR_LONE_HOST_WORDS: [&str; 4] = ["add", "join", "single", "standalone"];

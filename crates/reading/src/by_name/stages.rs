@@ -59,7 +59,8 @@ pub fn is_local_stage(name: &str) -> bool {
     LOCAL_STAGES.contains(&name) || name == "localhost"
 }
 
-/// Returns `true` if `word` names an environment other than a developer's Compose project, such as `k8s`, `prod` or `local`.
+/// Returns `true` if `word` names an environment outside a developer's Compose project: a deployment such as `prod` or `k8s`,
+/// or the host machine itself (`local`).
 pub fn is_non_compose_environment(word: &str) -> bool {
     PRODUCTION_STAGES.contains(&word) || matches!(word, "staging" | "local" | "k8s" | "kubernetes" | "cloud")
 }
@@ -83,7 +84,7 @@ pub fn stage_in_path(file: &str) -> Option<String> {
     words.find(|word| is_stage(word)).map(str::to_ascii_lowercase)
 }
 
-/// Returns `true` for the name of a folder with the Compose file that all stages share.
+/// Returns `true` for a folder name, or a word in a file name, that marks the Compose file that all stages share.
 pub fn is_base_name(name: &str) -> bool {
     matches!(name, "base" | "common" | "shared")
 }

@@ -88,7 +88,7 @@ fn read_token(syntax: &CommentSyntax, code_before: &[u8], rest: &str) -> Token {
     if let Some(quotes) = syntax.multiline_quotes.iter().find(|quotes| rest.starts_with(**quotes)) {
         // A string that is a statement of its own is a docstring. Otherwise it is a value, such as a query.
         let is_docstring =
-            syntax.has_docstrings() && is_at_line_start(code_before) && !expects_value(code_before);
+            syntax.has_docstrings && is_at_line_start(code_before) && !expects_value(code_before);
         return Token { length: delimited_length(rest, quotes, quotes), is_comment: is_docstring };
     }
 

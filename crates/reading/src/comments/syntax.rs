@@ -15,12 +15,15 @@ pub(super) struct CommentSyntax {
     pub(super) block: Option<(&'static str, &'static str)>,
     /// The quotes of strings that can span several lines.
     pub(super) multiline_quotes: &'static [&'static str],
+    /// Whether a multi-line string that is a statement of its own is a docstring, as in Python.
+    pub(super) has_docstrings: bool,
 }
 
 impl CommentSyntax {
     /// Returns the syntax that the extension of `name` suggests, or the shell's syntax by default.
     pub(super) fn for_file_name(name: &str) -> &'static CommentSyntax {
         match by_name::extension(name) {
+            // `mod` is the extension of `go.mod`.
             "mod" | "json" | "jaas" => &C,
             "php" | "hcl" | "tf" | "alloy" => &PHP,
             "py" | "rb" | "ex" | "exs" => &PYTHON,
@@ -32,11 +35,6 @@ impl CommentSyntax {
             _ if by_name::is_source_code(name) => &C,
             _ => &SHELL,
         }
-    }
-
-    /// Returns `true` for Python's syntax, in which a multi-line string can be a docstring.
-    pub(super) fn has_docstrings(&self) -> bool {
-        self.anywhere == PYTHON.anywhere
     }
 
     /// Returns `true` for the syntax of a programming language, in which a comment can start in the middle of a word.
@@ -52,6 +50,7 @@ const SHELL: CommentSyntax = CommentSyntax {
     at_line_start: &[],
     block: None,
     multiline_quotes: &[],
+    has_docstrings: false,
 };
 
 const POWERSHELL: CommentSyntax = CommentSyntax { block: Some(("<#", "#>")), ..SHELL };
@@ -66,7 +65,7 @@ pub(super) const CONFIG: CommentSyntax =
     CommentSyntax { at_word_start: &["#"], at_line_start: &[";", "//"], ..XML };
 
 pub(super) const PYTHON: CommentSyntax =
-    CommentSyntax { anywhere: &["#"], multiline_quotes: &["\"\"\"", "'''"], ..SHELL };
+    CommentSyntax { anywhere: &["#"], multiline_quotes: &["\"\"\"", "'''"], has_docstrings: true, ..SHELL };
 
 /// The syntax of C and of similar languages, such as Java, Go and JavaScript.
 pub(super) const C: CommentSyntax = CommentSyntax {
@@ -75,6 +74,7 @@ pub(super) const C: CommentSyntax = CommentSyntax {
     at_line_start: &["#"],
     block: Some(("/*", "*/")),
     multiline_quotes: &["\"\"\"", "`"],
+    has_docstrings: false,
 };
 
 /// The syntax of PHP, and of HCL, which also has both `//` and `#`.

@@ -63,12 +63,12 @@ impl<'t> EvaluationPass<'_, '_, 't> {
     ) -> Option<JinjaValue> {
         let input_size = value.size() + arguments.size();
         // `combine` makes a new dictionary for each one that it adds.
-        let copies = if name == "combine" {
+        let dictionary_copies = if name == "combine" {
             arguments.positional.iter().flat_map(JinjaValue::as_list).count()
         } else {
             0
         };
-        let steps = arguments.size() + input_size.saturating_mul(copies) / VISITED_UNITS_PER_STEP;
+        let steps = arguments.size() + input_size.saturating_mul(dictionary_copies) / VISITED_UNITS_PER_STEP;
         if !self.evaluator.limits.spend(steps) {
             return None;
         }

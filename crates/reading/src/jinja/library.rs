@@ -34,7 +34,7 @@ const COMPATIBLE_FILTERS: [&str; 15] = [
     "upper",
 ];
 
-/// Returns `left + right`, `left < right` and so on.
+/// Applies a binary operator, such as `+` or `<`, to two known values.
 pub(super) fn apply_operator(
     op: BinOpKind,
     left: &JinjaValue,

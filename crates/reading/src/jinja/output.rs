@@ -74,11 +74,14 @@ impl TemplateOutput {
 
     /// Converts the output to the value of a variable.
     ///
-    /// A template that prints only one expression, such as `{{ ports }}`, keeps the type of that expression.
+    /// A template that prints only one expression, such as `{{ ports }}`, keeps the type of that expression. One that prints an
+    /// undefined value among other text is undefined as a whole.
     pub(super) fn into_value(self) -> JinjaValue {
         let is_single_piece = self.piece_count == 1;
         match self.last_value {
+            // `{{ a if false }}` prints nothing, so the value is the remaining text.
             Some(JinjaValue::Omitted) => self.text.into(),
+            // The string keeps its own place, unless the output differs from it, as it does after a trailing newline.
             Some(JinjaValue::Text(text)) if is_single_piece && text.as_str() == self.text.as_str() => {
                 JinjaValue::Text(text)
             }

@@ -1,6 +1,7 @@
 //! Stand-ins, which are symbols for unknown strings such as a random cluster id. They show whether two unknown strings are equal.
 //!
 //! In a text, a stand-in is a generated name followed by a hole. It passes through templates like any other string with a hole.
+//! [`prints_random_string`] recognises the shell commands whose output is such a random string.
 
 use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher as _};
@@ -20,7 +21,7 @@ pub struct StandIn {
     /// Where the value comes from.
     pub kind: StandInKind,
     /// The hash of the inputs that determine the value.
-    number: u64,
+    hash: u64,
 }
 
 /// Where an unknown value comes from. A text with several stand-ins gets the greatest of their kinds.
@@ -46,7 +47,7 @@ impl StandIn {
     pub fn new(kind: StandInKind, inputs: impl Hash) -> StandIn {
         let mut hasher = DefaultHasher::new();
         inputs.hash(&mut hasher);
-        StandIn { kind, number: hasher.finish() }
+        StandIn { kind, hash: hasher.finish() }
     }
 
     /// Returns the stand-in as a string value at `place`.
@@ -63,12 +64,14 @@ impl StandIn {
 
             let kind_digit: usize = text.get(kind_start..hash_start)?.parse().ok()?;
             let kind = *StandInKind::ALL.get(kind_digit)?;
-            let number = u64::from_str_radix(text.get(hash_start..name_end)?, 16).ok()?;
-            Some((StandIn { kind, number }, name_end))
+            let hash = u64::from_str_radix(text.get(hash_start..name_end)?, 16).ok()?;
+            Some((StandIn { kind, hash }, name_end))
         })
     }
 
     /// Returns one stand-in for the whole of `text`, or `None` if the text has no stand-ins or has other holes.
+    ///
+    /// A text that is a single stand-in, apart from surrounding whitespace, gives that stand-in. Any other text gives a new one.
     pub fn for_whole_text(text: &str) -> Option<StandIn> {
         let stand_ins = Vec::from_iter(StandIn::find_all(text));
         for (hole, _) in text.match_indices(HOLE) {
@@ -90,7 +93,7 @@ impl StandIn {
 
 impl fmt::Display for StandIn {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{NAME_PREFIX}{}{:0HASH_DIGITS$x}", self.kind as u8, self.number)
+        write!(f, "{NAME_PREFIX}{}{:0HASH_DIGITS$x}", self.kind as u8, self.hash)
     }
 }
 

@@ -32,7 +32,7 @@ struct Part {
     /// Where the text was written, such as the definition of a variable.
     source: Span,
     /// The expression that inserted the text, such as `{{ port }}`, unless `source` is inside that expression.
-    through: Option<Span>,
+    inserted_by: Option<Span>,
 }
 
 impl Part {
@@ -101,13 +101,14 @@ impl TracedText {
         }
     }
 
-    /// Appends `other` as a new part, in which its own parts are nested. `through` is the expression that inserts `other`.
-    pub fn push(&mut self, other: &TracedText, through: Option<Span>) {
-        let whole = Part { range: 0..other.string.len(), source: other.place, through: None };
+    /// Appends `other` as a new part, in which its own parts are nested. `inserted_by` is the expression that prints `other`.
+    pub fn push(&mut self, other: &TracedText, inserted_by: Option<Span>) {
+        let whole = Part { range: 0..other.string.len(), source: other.place, inserted_by: None };
         let shift = self.string.len();
         let parts = std::iter::once(&whole).chain(&other.parts).filter(|part| !part.range.is_empty());
         self.parts.extend(parts.map(|part| Part {
-            through: through.or(part.through).filter(|expression| !expression.contains(part.source)),
+            inserted_by:
+                inserted_by.or(part.inserted_by).filter(|expression| !expression.contains(part.source)),
             ..part.moved(|offset| offset + shift)
         }));
         self.push_str(&other.string);
@@ -187,7 +188,7 @@ impl TracedText {
         let origins = self.parts.iter().map(|part| RenderedOrigin {
             rendered: Span::new(file, part.range.clone()),
             source: part.source,
-            use_in_template: part.through,
+            use_in_template: part.inserted_by,
         });
         sources.set_origins(file, None, origins.collect());
         file

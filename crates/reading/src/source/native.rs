@@ -1,4 +1,5 @@
 //! Converts paths from the user, the operating system and editors into kraftlint's [own form](super::path), and back into URIs.
+//! Also expands the wildcards and parses the patterns that the user has typed.
 //!
 //! Outside Windows, these conversions change little.
 

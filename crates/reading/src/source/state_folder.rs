@@ -69,11 +69,11 @@ fn list_files(folder: &str) -> Result<Vec<String>, String> {
         }
 
         let name = path::join(folder, &name);
-        if !entry
+        let is_file_inside_folder = entry
             .path()
             .canonicalize()
-            .is_ok_and(|target| target.is_file() && target.starts_with(&real_folder))
-        {
+            .is_ok_and(|target| target.is_file() && target.starts_with(&real_folder));
+        if !is_file_inside_folder {
             return Err(format!("{name} is not a regular file inside {folder}"));
         }
         names.push(name);

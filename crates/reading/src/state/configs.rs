@@ -34,7 +34,7 @@ pub(super) fn open_section<'t>(
     line: OutputSlice<'t>,
     state: &mut ClusterState,
 ) -> Option<ConfigsSection<'t>> {
-    let (scope, entity) = line.text.strip_suffix(HEADING_END)?.split_once(" configs for ")?;
+    let (listing_kind, entity) = line.text.strip_suffix(HEADING_END)?.split_once(" configs for ")?;
     match entity.split_once(' ')? {
         ("broker", id) => {
             let span = line.subslice(id).span();
@@ -46,7 +46,7 @@ pub(super) fn open_section<'t>(
                 listed_keys: BTreeMap::new(),
                 lists_all_settings: false,
             });
-            broker.lists_all_settings |= scope == "All";
+            broker.lists_all_settings |= listing_kind == "All";
             Some(ConfigsSection::Broker(id))
         }
         // The heading is `Default configs for brokers in the cluster are:`.

@@ -27,8 +27,6 @@ mod syntax_errors;
 #[cfg(test)]
 mod tests;
 
-use std::sync::OnceLock;
-
 use arcstr::ArcStr;
 
 use crate::hash::HashMap;
@@ -45,11 +43,9 @@ pub use scalar_type::{ScalarType, plain_scalar_type};
 #[derive(Debug)]
 pub struct YamlTree {
     file: FileId,
-    /// The whole file; empty if it is not UTF-8.
+    /// The decoded text of the whole file. It is empty for a binary file, and for UTF-16 without a byte order mark.
     source: ArcStr,
     is_ascii: bool,
-    /// Whether `source` contains `{{`, computed on first use.
-    has_double_braces: OnceLock<bool>,
     /// All nodes in file order, indexed by [`NodeId`].
     nodes: Vec<YamlNode>,
     /// The items of all sequences. Each sequence owns one range.
@@ -70,13 +66,14 @@ pub struct YamlTree {
 impl YamlTree {
     /// Creates a tree without nodes, with room for as many as `source` is likely to have.
     fn empty(file: FileId, source: ArcStr) -> YamlTree {
+        const ESTIMATED_BYTES_PER_NODE: usize = 10;
+
         YamlTree {
             file,
-            nodes: Vec::with_capacity(source.len() / 10),
+            nodes: Vec::with_capacity(source.len() / ESTIMATED_BYTES_PER_NODE),
             items: Vec::with_capacity(16),
-            pairs: Vec::with_capacity(source.len() / 20),
+            pairs: Vec::with_capacity(source.len() / (2 * ESTIMATED_BYTES_PER_NODE)),
             is_ascii: source.is_ascii(),
-            has_double_braces: OnceLock::new(),
             source,
             decoded: String::new(),
             properties: Vec::new(),
@@ -92,14 +89,9 @@ impl YamlTree {
         self.file
     }
 
-    /// Returns the text of the whole file, or an empty string if the file is not UTF-8.
+    /// Returns the text of the whole file, or an empty string for a binary file and for UTF-16 without a byte order mark.
     pub fn source(&self) -> &str {
         &self.source
-    }
-
-    /// Returns `true` if `{{` occurs anywhere in the file, as in a template. The file is searched only once.
-    pub fn has_double_braces(&self) -> bool {
-        *self.has_double_braces.get_or_init(|| self.source.contains("{{"))
     }
 
     /// Returns `true` if the ASCII character `byte` occurs anywhere in the file, possibly as an escape such as `"\x24"`.

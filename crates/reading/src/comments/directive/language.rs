@@ -80,6 +80,7 @@ pub(super) fn has_parser(file: &File) -> bool {
 /// Returns `true` if `file` looks like a JAAS configuration.
 ///
 /// Such a file starts with a section such as `KafkaServer {` or with a login module, or has a name such as `kafka_jaas.conf`.
+/// A file for which [`has_parser`] holds, such as `jaas.properties`, never counts.
 fn is_jaas(file: &File) -> bool {
     if has_parser(file) {
         return false;

@@ -126,8 +126,9 @@ fn ends_in_string(code: &str) -> bool {
     code.lines().filter(|line| has_unpaired_single_quote(line)).count() % 2 == 1
 }
 
-/// Returns `true` if `line` opens or closes a single-quoted string. The apostrophe in `"it's"` does not, nor does a Rust lifetime
-/// such as `&'a` or `<'a>`.
+/// Returns `true` if `line` has an odd number of single quotes, and so seems to open or close a string.
+///
+/// A line with `"`, `&` or `<` never counts, because its quote may be an apostrophe, as in `"it's"`, or a Rust lifetime, as in `&'a`.
 fn has_unpaired_single_quote(line: &str) -> bool {
     line.matches('\'').count() % 2 == 1 && !line.contains(['"', '&', '<'])
 }

@@ -105,18 +105,19 @@ impl PropertiesLexer<'_> {
         let span = self.span(span_start..end);
         let bytes = self.bytes.get(start..end).unwrap_or_default();
         let written = str::from_utf8(bytes).unwrap_or_default();
+        // The invisible characters of a single value are left to the code that reads its variable.
         let is_single_value = matches!(self.input, PropertiesInput::Value(_));
 
-        if self.input.slice().is_some() && bytes == HOLE_BYTES {
+        if self.input.can_have_holes() && bytes == HOLE_BYTES {
             text.push_hole(span);
         } else if !is_single_value && let Some(character) = invisible_character(written) {
-            // The invisible characters of a single value are left to the code that reads its variable.
             self.parsed.problems.push(PropertiesProblem::Invisible {
                 span,
                 character,
                 key: String::new(),
                 part,
             });
+            // A key loses the character, so that it is still recognised.
             if part == PropertyPart::Value {
                 text.push_decoded(invisible::replacement(character), span);
             }
@@ -235,7 +236,7 @@ impl PropertiesLexer<'_> {
     /// Returns `true` if an unknown part of the input starts at `index`.
     fn is_hole_at(&self, index: usize) -> bool {
         let rest = self.offset_of(index).and_then(|offset| self.bytes.get(offset..));
-        self.input.slice().is_some() && rest.is_some_and(|rest| rest.starts_with(&HOLE_BYTES))
+        self.input.can_have_holes() && rest.is_some_and(|rest| rest.starts_with(&HOLE_BYTES))
     }
 }
 

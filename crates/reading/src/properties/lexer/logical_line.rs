@@ -1,6 +1,6 @@
 //! Reads logical lines as Java's `Properties.LineReader` does: a line that ends with a backslash continues on the next one.
 
-use super::{PropertiesLexer, is_blank, is_line_end};
+use super::{PropertiesInput, PropertiesLexer, is_blank, is_line_end};
 use crate::properties::PropertiesProblem;
 
 /// The position in its line at which the lexer starts to read.
@@ -110,7 +110,7 @@ impl PropertiesLexer<'_> {
     /// reported, because more lines may be written after it.
     fn drop_trailing_backslash(&mut self) {
         if let Some(backslash) = self.line.pop()
-            && self.input.slice().is_some()
+            && !matches!(self.input, PropertiesInput::File(_))
         {
             let span = self.span(backslash as usize..backslash as usize + 1);
             self.parsed.problems.push(PropertiesProblem::TrailingBackslash { span, key: String::new() });

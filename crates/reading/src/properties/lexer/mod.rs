@@ -25,12 +25,17 @@ pub(super) enum PropertiesInput<'a> {
 }
 
 impl<'a> PropertiesInput<'a> {
-    /// Returns the text that is read, or `None` for a file of its own. Only such a text can have holes.
+    /// Returns the text that is read, or `None` for a file of its own.
     fn slice(self) -> Option<Slice<'a>> {
         match self {
             PropertiesInput::File(_) => None,
             PropertiesInput::EmbeddedFile(slice) | PropertiesInput::Value(slice) => Some(slice),
         }
+    }
+
+    /// Returns `true` unless the input is a file of its own, which has no unknown parts.
+    fn can_have_holes(self) -> bool {
+        self.slice().is_some()
     }
 }
 

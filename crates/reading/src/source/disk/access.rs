@@ -67,7 +67,8 @@ impl DiskFiles {
         if self.is_on_foreign_share(name) {
             return Kind::Other;
         }
-        // A root is refused because its parent is outside, and the working directory because it is in no listing.
+        // `check_access` looks at the parent of a path, so it refuses a root, whose parent is outside, and the working directory,
+        // which is in no listing. Both are folders that may be read.
         if locked(&self.folders).get(name).is_some_and(|facts| facts.is_inside_roots) {
             return Kind::Directory;
         }

@@ -47,7 +47,9 @@ impl DiskFiles {
         IgnoreRules::new(folders.map(|folder| self.ignore_files.in_folder(Path::new(folder))), ignored_root)
     }
 
-    /// Returns `name` as an ignored root, if it is a folder in which git would ignore any new file.
+    /// Returns `name` as an ignored root, if it is a folder in which git would ignore any new file, and is not itself a work tree.
+    ///
+    /// When the next commit is checked, git must also track nothing in the folder.
     fn as_ignored_root(&self, name: &str) -> Option<IgnoredRoot> {
         if !fs::is_dir(system_path(name)) || path_exists(&path::child(name, ".git")) {
             return None;

@@ -27,9 +27,11 @@ pub fn untracked_files_around(
     not_added.extend(tree.intent_to_add_paths()?.into_iter().map(|file| path::child(&top, file)));
     tree.check_for_failures()?;
 
+    // This saves a lookup for each file if the checkout is complete.
+    let is_sparse = tree.skip_worktree_files.is_some();
     let skip_worktree = tree
         .index_paths()
-        .filter(|file| tree.skip_worktree_files.is_some() && tree.has_skip_worktree(file))
+        .filter(|file| is_sparse && tree.has_skip_worktree(file))
         .map(|file| path::child(&top, file))
         .collect();
     Ok(UntrackedFiles {

@@ -4,7 +4,7 @@ use super::revision::resolve_commit;
 use super::shallow::is_shallow;
 use crate::source::git_command::{run_git, to_trimmed_text};
 
-/// Returns the hash of the merge base of `from` and `to`, in the repository of the working directory.
+/// Returns the hash of the merge base of `from` and `to`, in the repository of the working directory. `to` must resolve to `HEAD`.
 ///
 /// # Errors
 /// A clause that explains why the checked-out files cannot show what the range changes.

@@ -12,8 +12,8 @@ struct LeadingTab {
     offset: usize,
 }
 
-/// Reports lines that start with a tab, outside quotes, block scalars and brackets. Most comments may be indented with
-/// tabs. A file with a syntax error is not checked.
+/// Reports lines that start with a tab, outside quotes, block scalars and brackets. For comments, [`may_indent_comment`] decides.
+/// A file with a syntax error is not checked.
 pub(in crate::yaml) fn check_leading_tabs(tree: &mut YamlTree) {
     let source = tree.source.as_bytes();
     if memchr::memchr(b'\t', source).is_none()

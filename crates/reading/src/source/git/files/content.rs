@@ -1,4 +1,5 @@
 //! Reads a file of the commit as a checkout would have it, allowing for converted line ends, Git LFS and git-crypt.
+//! Also compares the staged content of a file with its content on the disk.
 
 use super::GitFiles;
 use super::status::is_unchanged;
@@ -13,7 +14,8 @@ const FILTER_HEADERS: [&[u8]; 2] = [b"version https://git-lfs.github.com/spec/",
 impl GitFiles {
     /// Returns the content of the file `name`, whose entry in the commit is `entry`.
     pub(super) fn read_committed(&self, name: &str, entry: GitEntry<'_>) -> Result<Vec<u8>, ReadError> {
-        // The disk is quicker, but git detects edits only by times and sizes. So configuration always comes from the commit.
+        // An unchanged file is quicker to read from the disk. But git detects edits only by times and sizes, so a file whose name
+        // has a role, such as `compose.yml`, does not take this shortcut.
         if role_of(name).is_none()
             && is_unchanged(self, name)
             && let Ok(on_disk) = self.disk.read(name)
@@ -23,21 +25,29 @@ impl GitFiles {
 
         let stored = entry.content()?;
         if needs_filter(&stored)
-            && let Some(path) = self.path_of(name)
+            && let Some(on_disk) = self.read_filtered_from_disk(name, entry, &stored)
         {
-            let is_same_in_index =
-                self.work_tree.index_entry(&path).is_some_and(|indexed| indexed.id == entry.object.id);
-            if !is_same_in_index {
-                locked(&self.changed_behind_filter).insert(name.to_owned());
-            } else if let Ok(on_disk) = self.disk.read(name)
-                && on_disk != stored
-            {
-                // The stored pointer or ciphertext would make the file look changed in every run.
-                locked(&self.read_from_disk_for_filter).insert(name.to_owned());
-                return Ok(on_disk);
-            }
+            return Ok(on_disk);
         }
         Ok(self.with_line_ends_of_disk(name, &stored).unwrap_or(stored))
+    }
+
+    /// Returns the real content of a file for which the commit has only `stored`, a pointer of Git LFS or a ciphertext of git-crypt.
+    ///
+    /// Returns `None` if the disk has no other content, or if the index differs from the commit, which is then recorded.
+    fn read_filtered_from_disk(&self, name: &str, entry: GitEntry<'_>, stored: &[u8]) -> Option<Vec<u8>> {
+        let path = self.path_of(name)?;
+        let is_same_in_index =
+            self.work_tree.index_entry(&path).is_some_and(|indexed| indexed.id == entry.object.id);
+        if !is_same_in_index {
+            locked(&self.changed_behind_filter).insert(name.to_owned());
+            return None;
+        }
+
+        // The stored pointer or ciphertext would make the file look changed in every run.
+        let on_disk = self.disk.read(name).ok().filter(|on_disk| on_disk != stored)?;
+        locked(&self.read_from_disk_for_filter).insert(name.to_owned());
+        Some(on_disk)
     }
 
     /// Returns `stored` with the line ends that the file has on the disk, so that git's conversion does not look like a change.
