@@ -89,7 +89,7 @@ struct Tables<'s> {
     schemas: ListTable,
     properties: ListTable,
     patterns: ListTable,
-    words: ListTable,
+    strings: ListTable,
 }
 
 impl<'s> Tables<'s> {
@@ -121,9 +121,9 @@ impl<'s> Tables<'s> {
             let mut parts = path.split('.').map(|part| self.add_name(part));
             let field = parts.next().unwrap_or_default();
             let later_parts = parts.collect();
-            let below = self.words.add(later_parts);
+            let below = self.strings.add(later_parts);
             self.casts.push(format!(
-                "CastRow {{ field: {field}, below: {below}, cast: CastTarget::{target}, moment: CastTime::{time} }}"
+                "CastRow {{ field: {field}, path_below_field: {below}, cast: CastTarget::{target}, time: CastTime::{time} }}"
             ));
         }
     }
@@ -135,16 +135,18 @@ impl<'s> Tables<'s> {
         definitions.sort_by_key(|(name, _)| name.len());
         let definitions = self.named_schema_rows(definitions);
 
-        let mut code =
-            format!("static NAMES: &str = {:?};\n\nconst SERVICE: Schema = Schema({service});\n", self.names);
+        let mut code = format!(
+            "static STRING_POOL: &str = {:?};\n\nconst SERVICE: Schema = Schema({service});\n",
+            self.names
+        );
         let statics = [
             ("NODES", "SchemaNode", &self.nodes),
             ("CASTS", "CastRow", &self.casts),
-            ("DEFINITIONS", "(Word, Schema)", &definitions),
+            ("DEFINITIONS", "(PooledStr, Schema)", &definitions),
             ("SCHEMAS", "Schema", &self.schemas.rows),
-            ("PROPERTIES", "(Word, Schema)", &self.properties.rows),
+            ("PROPERTIES", "(PooledStr, Schema)", &self.properties.rows),
             ("PATTERNS", "(SchemaPattern, Schema)", &self.patterns.rows),
-            ("WORDS", "Word", &self.words.rows),
+            ("STRINGS", "PooledStr", &self.strings.rows),
         ];
         for (name, row_type, rows) in statics {
             let body = rows.join(",\n    ");
@@ -206,8 +208,9 @@ impl<'s> Tables<'s> {
         let maximum = schema.get("maximum").map_or("i64::MAX".to_owned(), integer_code);
         format!(
             "SchemaNode {{ types: JsonTypes({types}), one_of: {one_of}, all_of: {all_of}, properties: {properties}, \
-             patterns: {patterns}, closed: {is_closed}, required: {required}, items: {items}, unique: {is_unique}, \
-             words: {enum_values}, pattern: {pattern}, minimum: {minimum}, maximum: {maximum} }}"
+             patterns: {patterns}, rejects_unknown_keys: {is_closed}, required: {required}, items: {items}, \
+             needs_unique_items: {is_unique}, enum_values: {enum_values}, pattern: {pattern}, \
+             minimum: {minimum}, maximum: {maximum} }}"
         )
     }
 
@@ -235,7 +238,7 @@ impl<'s> Tables<'s> {
             };
             rows.push(self.add_name(text));
         }
-        self.words.add(rows)
+        self.strings.add(rows)
     }
 
     /// Returns a row for each pair of a name and the index of its node, and adds the names.
@@ -249,7 +252,7 @@ impl<'s> Tables<'s> {
             self.names.push_str(name);
             self.names.len() - name.len()
         });
-        format!("Word({offset}, {})", name.len())
+        format!("PooledStr {{ offset: {offset}, length: {} }}", name.len())
     }
 }
 

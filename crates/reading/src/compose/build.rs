@@ -13,7 +13,7 @@ use crate::yaml::NodeId;
 /// Merges the `build` values of a service, with later ones overriding earlier ones. Returns `None` if the service is not built.
 pub(super) fn read(loader: &mut ProjectLoader<'_, '_>, service: &RawService) -> Option<ServiceBuild> {
     let mut build: Option<ServiceBuild> = None;
-    for layer in service.layers_of(Field::Build).filter(|layer| layer.reset_layer_count.is_none()) {
+    for layer in service.value_layers(Field::Build) {
         let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         let node = layer.value.node;
 

@@ -20,9 +20,7 @@ pub(super) fn find_conflicts(loader: &mut ProjectLoader<'_, '_>, service: &RawSe
     let mut conflicts = Vec::new();
     let mut settings = MergedSettings::default();
 
-    for layer in
-        service.layers.iter().filter(|layer| layer.reset_layer_count.is_none() && can_conflict(layer.field))
-    {
+    for layer in service.layers.iter().filter(|layer| !layer.is_reset() && can_conflict(layer.field)) {
         let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         if layer.field.name() == "develop" {
             conflicts.extend(check_watch_targets(&values, layer.value.node));
@@ -163,7 +161,7 @@ impl DuplicatedLimit {
         let mut amount = Some(0.0);
         let mut has_section = false;
 
-        for layer in service.layers_of(Field::Deploy).filter(|layer| layer.reset_layer_count.is_none()) {
+        for layer in service.value_layers(Field::Deploy) {
             let values = loader.interpolated_file(layer.value.file, layer.value.scope);
             let tree = values.tree();
             let Some(resources) = tree.get(layer.value.node, "resources") else { continue };

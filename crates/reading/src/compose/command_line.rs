@@ -68,10 +68,11 @@ impl<'w> CommandLine<'w> {
 /// The options come after the verb here. Each file in `-c a.yml,b.yml` is recorded as a `-f` option.
 pub fn parse_stack_deploy<'w>(words: &[&'w str]) -> Option<CommandLine<'w>> {
     let mut pairs = words.windows(2).take(MAX_WORDS_BEFORE_STACK + 1);
-    let verb = pairs.position(|pair| matches!(pair, ["stack", "deploy" | "up"]))? + 1;
+    let verb_index = pairs.position(|pair| matches!(pair, ["stack", "deploy" | "up"]))? + 1;
 
     // A line of a guide may hold several commands, so another verb ends the arguments.
-    let mut arguments = words.iter().skip(verb + 1).take_while(|word| !matches!(**word, "deploy" | "up"));
+    let mut arguments =
+        words.iter().skip(verb_index + 1).take_while(|word| !matches!(**word, "deploy" | "up"));
     let mut options = Vec::new();
     while let Some(word) = arguments.next() {
         let file_list = match *word {
@@ -86,7 +87,7 @@ pub fn parse_stack_deploy<'w>(words: &[&'w str]) -> Option<CommandLine<'w>> {
     if options.is_empty() {
         return None;
     }
-    Some(CommandLine { options, verb_index: verb, is_stack: true })
+    Some(CommandLine { options, verb_index, is_stack: true })
 }
 
 /// Returns `true` for the word that precedes the options of Compose, such as `compose` or `/usr/bin/docker-compose`.

@@ -80,8 +80,9 @@ impl<'a> ComposeFileCache<'a> {
         self.compose_files.insert(file, parsed)
     }
 
-    /// Returns a file parsed as an env file. With `is_raw`, its values are taken as they are written, including quotes.
-    pub(super) fn dotenv(&mut self, file: FileId, is_raw: bool) -> Rc<Dotenv> {
+    /// Returns a file parsed as an env file.
+    pub(super) fn dotenv(&mut self, file: FileId, format: EnvFileFormat) -> Rc<Dotenv> {
+        let is_raw = format == EnvFileFormat::Raw;
         let cache = if is_raw { &mut self.raw_env_files } else { &mut self.env_files };
         if let Some(cached) = cache.get(file) {
             return cached;
@@ -102,6 +103,15 @@ impl<'a> ComposeFileCache<'a> {
             self.file_uses.push((file, role));
         }
     }
+}
+
+/// How the lines of an env file are parsed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum EnvFileFormat {
+    /// The syntax of `.env`.
+    Dotenv,
+    /// Values are taken as they are written, including quotes, as with `format: raw`.
+    Raw,
 }
 
 /// The parsed form of files, indexed by [`FileId`].

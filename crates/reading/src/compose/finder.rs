@@ -1,4 +1,4 @@
-//! The state that is shared while the Compose projects of a repository are found and loaded.
+//! Loads Compose projects with shared caches, and turns `-f` paths or `COMPOSE_FILE` into the files of a project.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use crate::source::{FileId, Files, Sources, path};
 
 /// Loads projects, and caches the files and variables that they share.
 pub(super) struct ProjectFinder<'a> {
-    pub(super) store: ComposeFileCache<'a>,
+    pub(super) file_cache: ComposeFileCache<'a>,
     pub(super) files: &'a dyn Files,
     pub(super) options: &'a Options,
     view: ProjectView,
@@ -35,6 +35,21 @@ enum VariableSource {
     },
 }
 
+impl VariableSource {
+    /// Returns `true` if the project in `spec` gets its variables from this source.
+    fn applies_to(&self, spec: &ProjectSpec, has_env_file: bool) -> bool {
+        match self {
+            VariableSource::NoEnvFile => !has_env_file,
+            VariableSource::EnvFiles { project_folder, start_folder, env_files } => {
+                has_env_file
+                    && *project_folder == spec.folder
+                    && *start_folder == spec.start_folder
+                    && *env_files == spec.env_files
+            }
+        }
+    }
+}
+
 impl<'a> ProjectFinder<'a> {
     pub(super) fn new(
         files: &'a dyn Files,
@@ -43,7 +58,7 @@ impl<'a> ProjectFinder<'a> {
         view: ProjectView,
     ) -> ProjectFinder<'a> {
         ProjectFinder {
-            store: ComposeFileCache::new(files, sources, view),
+            file_cache: ComposeFileCache::new(files, sources, view),
             files,
             options,
             view,
@@ -55,7 +70,7 @@ impl<'a> ProjectFinder<'a> {
 
     pub(super) fn load(&mut self, spec: &ProjectSpec) -> LoadedProject {
         let variables = self.project_variables(spec);
-        load(&mut self.store, self.options, self.view, spec, &variables)
+        load(&mut self.file_cache, self.options, self.view, spec, &variables)
     }
 
     /// Loads a project whose files the user or a `.env` names, and records that it is started with these files.
@@ -78,19 +93,10 @@ impl<'a> ProjectFinder<'a> {
         }
 
         let has_env_file = self.may_have_env_file(spec);
-        if let Some((source, variables)) = &self.cached_variables {
-            let has_same_source = match source {
-                VariableSource::NoEnvFile => !has_env_file,
-                VariableSource::EnvFiles { project_folder, start_folder, env_files } => {
-                    has_env_file
-                        && *project_folder == spec.folder
-                        && *start_folder == spec.start_folder
-                        && *env_files == spec.env_files
-                }
-            };
-            if has_same_source {
-                return Rc::clone(variables);
-            }
+        if let Some((source, variables)) = &self.cached_variables
+            && source.applies_to(spec, has_env_file)
+        {
+            return Rc::clone(variables);
         }
 
         let variables = self.read_project_variables(spec);
@@ -108,7 +114,12 @@ impl<'a> ProjectFinder<'a> {
     }
 
     fn read_project_variables(&mut self, spec: &ProjectSpec) -> Rc<ProjectVariables> {
-        Rc::new(project_env_files::read_project_variables(&mut self.store, self.options, self.view, spec))
+        Rc::new(project_env_files::read_project_variables(
+            &mut self.file_cache,
+            self.options,
+            self.view,
+            spec,
+        ))
     }
 
     /// Returns `true` if the project may get variables from a `.env`, from an example of one, or from `--env-file`.
@@ -136,7 +147,7 @@ impl<'a> ProjectFinder<'a> {
             if index == 0 {
                 spec.folder = path::parent(&normalised).to_owned();
             }
-            match self.store.open(&normalised) {
+            match self.file_cache.open(&normalised) {
                 Ok(file) => spec.files.push(file),
                 Err(reason) => spec.unreadable_files.push((normalised, reason)),
             }

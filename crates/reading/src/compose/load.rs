@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::consistency::{self, UndeclaredItem, UndeclaredUse};
 use super::file_cache::ComposeFileCache;
+use super::file_reference::FileReference;
 use super::merged_files::MergedFiles;
 use super::options::{Options, ProjectSpec, ProjectView};
 use super::problem::{ComposeProblem, ComposeProblems};
@@ -31,8 +32,8 @@ pub(super) struct LoadedProject {
     pub(super) declared: Vec<UndeclaredItem>,
     /// The names of the services that have an `image` or a `build`.
     pub(super) services_with_image: Vec<String>,
-    /// The files that the project refers to, each with `true` for `include` and `false` for `extends`.
-    pub(super) referenced_files: Vec<(FileId, bool)>,
+    /// The files that the project refers to, with `include` or `extends`.
+    pub(super) referenced_files: Vec<(FileId, FileReference)>,
     /// The file and name of each service that a service of this project extends.
     pub(super) extended_services: HashSet<(FileId, String)>,
 }
@@ -47,7 +48,9 @@ impl LoadedProject {
     pub(super) fn included_files(&self) -> impl Iterator<Item = FileId> {
         self.referenced_files
             .iter()
-            .filter(|(file, is_included)| *is_included && !self.project.files.contains(file))
+            .filter(|(file, reference)| {
+                *reference == FileReference::Include && !self.project.files.contains(file)
+            })
             .map(|(file, _)| *file)
     }
 
@@ -67,20 +70,21 @@ pub(super) fn load(
     variables: &ProjectVariables,
 ) -> LoadedProject {
     let mut loader = create_loader(file_cache, options, view, spec, variables);
-    let model = loader.merge_files(&spec.files, MAIN_SCOPE);
-    let ProjectServices { mut services, without_load_balancer } = read_services(&mut loader, &model, options);
+    let merged = loader.merge_files(&spec.files, MAIN_SCOPE);
+    let ProjectServices { mut services, without_load_balancer } =
+        read_services(&mut loader, &merged, options);
 
-    let mut undeclared_uses = consistency::find_undeclared_uses(&model, &services);
+    let mut undeclared_uses = consistency::find_undeclared_uses(&merged, &services);
     // Loaded projects may be kept until all folders are read.
     undeclared_uses.shrink_to_fit();
     let services_with_image = names_of_services_with_image(&services);
 
-    services.retain(|entry| loader.is_enabled(&entry.service.profiles));
+    services.retain(|resolved| loader.is_enabled(&resolved.service.profiles));
     let has_active_profiles = loader.active_profiles.is_some();
     consistency::check(&services, has_active_profiles, &mut loader.problems);
-    resources::check_all(&mut loader, &model);
+    resources::check_all(&mut loader, &merged);
 
-    let mut project = assemble_project(&mut loader, &model, spec, variables, services);
+    let mut project = assemble_project(&mut loader, &merged, spec, variables, services);
     let selected_profiles = profiles::selected_profiles(&loader);
     profiles::mark_template_services(&loader, &selected_profiles, &mut project.services);
 
@@ -93,7 +97,7 @@ pub(super) fn load(
             ..ComposeStarts::default()
         },
         undeclared_uses,
-        declared: consistency::declared_resources(&model),
+        declared: consistency::declared_resources(&merged),
         services_with_image,
         referenced_files: loader.referenced_files,
         extended_services: loader.extended_services,
@@ -141,25 +145,25 @@ struct ProjectServices {
 
 fn read_services(
     loader: &mut ProjectLoader<'_, '_>,
-    model: &MergedFiles,
+    merged: &MergedFiles,
     options: &Options,
 ) -> ProjectServices {
-    let mut services = Vec::with_capacity(model.services.slot_count());
+    let mut services = Vec::with_capacity(merged.services.slot_count());
     let mut without_load_balancer = Vec::new();
-    for (name, raw) in model.services.iter() {
-        let Some(mut entry) = service::read(loader, model, name, raw) else { continue };
+    for (name, raw) in merged.services.iter() {
+        let Some(mut resolved) = service::read(loader, merged, name, raw) else { continue };
 
         let other_options = if options.run.keeps_other_options {
-            other_options::read_all(loader, model, raw, &entry)
+            other_options::read_all(loader, merged, raw, &resolved)
         } else {
-            other_options::read_for_rules(loader, raw, &entry.service)
+            other_options::read_for_rules(loader, raw, &resolved.service)
         };
-        entry.service.other_options.extend(other_options);
+        resolved.service.other_options.extend(other_options);
 
-        if entry.service.swarm_only_setting.is_some() && !service::has_load_balancer(loader, raw) {
-            without_load_balancer.push(entry.service.name.to_string());
+        if resolved.service.swarm_only_setting.is_some() && !service::has_load_balancer(loader, raw) {
+            without_load_balancer.push(resolved.service.name.to_string());
         }
-        services.push(entry);
+        services.push(resolved);
     }
     ProjectServices { services, without_load_balancer }
 }
@@ -167,7 +171,7 @@ fn read_services(
 fn names_of_services_with_image(services: &[ServiceWithReferences]) -> Vec<String> {
     services
         .iter()
-        .map(|entry| &entry.service)
+        .map(|resolved| &resolved.service)
         .filter(|service| service.image.is_some() || service.build.is_some())
         .map(|service| service.name.as_str().to_owned())
         .collect()
@@ -176,12 +180,12 @@ fn names_of_services_with_image(services: &[ServiceWithReferences]) -> Vec<Strin
 /// Reads the top-level networks and volumes, and puts the project together. Takes the problems out of `loader`.
 fn assemble_project(
     loader: &mut ProjectLoader<'_, '_>,
-    model: &MergedFiles,
+    merged: &MergedFiles,
     spec: &ProjectSpec,
     variables: &ProjectVariables,
     services: Vec<ServiceWithReferences>,
 ) -> ComposeProject {
-    let mut services: Vec<_> = services.into_iter().map(|entry| entry.service).collect();
+    let mut services: Vec<_> = services.into_iter().map(|resolved| resolved.service).collect();
     services.shrink_to_fit();
 
     let scope = loader.scope(MAIN_SCOPE);
@@ -199,8 +203,8 @@ fn assemble_project(
         files: spec.files.clone(),
         env_files: variables.files.clone(),
         services,
-        networks: network::read_top_level_networks(loader, model),
-        volumes: volumes::read_declared(loader, model),
+        networks: network::read_top_level_networks(loader, merged),
+        volumes: volumes::read_declared(loader, merged),
         is_fragment: false,
         problems: std::mem::take(&mut loader.problems.list),
     }
@@ -210,7 +214,7 @@ fn assemble_project(
 fn may_hide_declarations(problem: &ComposeProblem) -> bool {
     match problem {
         // An env file only has variables.
-        ComposeProblem::MissingReference { referring_key: key, .. } => *key != "env_file",
+        ComposeProblem::MissingReference { referring_key, .. } => *referring_key != "env_file",
         ComposeProblem::UnreadInput(gap) => !gap.only_hides_variables(),
         ComposeProblem::Syntax { .. }
         | ComposeProblem::NotUtf8 { .. }

@@ -31,7 +31,7 @@ mod profiles;
 mod project_env_files;
 mod project_loader;
 mod project_name;
-mod started;
+mod project_of_start;
 mod variables;
 
 // Merging files into layers. A layer is one place that sets a field of a service.
@@ -39,6 +39,7 @@ mod documents;
 mod extends;
 mod field;
 mod file_checks;
+mod file_reference;
 mod include;
 mod includer;
 mod merged_files;

@@ -21,14 +21,15 @@ use crate::yaml::NodeId;
 /// Returns the `volumes`, `configs` and `tmpfs` of a service, in that order.
 pub(super) fn read(
     loader: &mut ProjectLoader<'_, '_>,
-    model: &MergedFiles,
+    merged: &MergedFiles,
     service_name: &str,
     service: &RawService,
 ) -> Vec<ParsedMount> {
     let mut mounts = Vec::new();
     for field in [Field::Volumes, Field::Configs, Field::Tmpfs] {
         let has_several_layers = service.layers_of(field).nth(1).is_some();
-        let mut reader = MountFieldReader { loader, model, service_name, service, field, has_several_layers };
+        let mut reader =
+            MountFieldReader { loader, merged, service_name, service, field, has_several_layers };
         append_mounts(&mut mounts, reader.read_field());
     }
     mounts
@@ -58,7 +59,7 @@ pub(super) fn find_duplicate_target(mounts: &[Mount]) -> Option<(Span, String)> 
 /// Reads one of the fields `volumes`, `configs` and `tmpfs` of one service.
 struct MountFieldReader<'s, 'r, 'a> {
     loader: &'s mut ProjectLoader<'r, 'a>,
-    model: &'s MergedFiles,
+    merged: &'s MergedFiles,
     service_name: &'s str,
     service: &'s RawService,
     field: Field,
@@ -166,7 +167,7 @@ impl MountFieldReader<'_, '_, '_> {
     fn parse_item(&mut self, values: &InterpolatedFile, item: NodeId) -> Result<ParsedMount, String> {
         let mut parsed = match self.field {
             Field::Volumes => parse_volume_entry(values, item)?,
-            Field::Configs => parse_config_entry(self.loader, self.model, values, item)?,
+            Field::Configs => parse_config_entry(self.loader, self.merged, values, item)?,
             _ => parse_tmpfs_entry(values, item)?,
         };
         if let MountSource::Bind(source, path) = &mut parsed.mount.source {

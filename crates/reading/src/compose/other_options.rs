@@ -28,7 +28,7 @@ const MODELLED_KEYS: [&str; 7] =
 /// Returns all other options of a service, sorted by name. `raw` and `resolved` are the service before and after it was read.
 pub(super) fn read_all(
     loader: &mut ProjectLoader<'_, '_>,
-    model: &MergedFiles,
+    merged: &MergedFiles,
     raw: &RawService,
     resolved: &ServiceWithReferences,
 ) -> Vec<OtherOption> {
@@ -42,29 +42,17 @@ pub(super) fn read_all(
         collector.add_resource(
             TopLevelSection::Networks,
             &format!("network {name}"),
-            model.networks.get(name),
+            merged.networks.get(name),
         );
     }
-    for name in &resolved.secrets {
-        collector.add_resource(
-            TopLevelSection::Secrets,
-            &format!("secret {name}"),
-            model.secrets.get(name.as_str()),
-        );
-    }
-    for name in &resolved.configs {
-        collector.add_resource(
-            TopLevelSection::Configs,
-            &format!("config {name}"),
-            model.configs.get(name.as_str()),
-        );
-    }
-    for name in &resolved.volumes {
-        collector.add_resource(
-            TopLevelSection::Volumes,
-            &format!("volume {name}"),
-            model.volumes.get(name.as_str()),
-        );
+    for (section, noun, used_names, declared) in [
+        (TopLevelSection::Secrets, "secret", &resolved.secrets, &merged.secrets),
+        (TopLevelSection::Configs, "config", &resolved.configs, &merged.configs),
+        (TopLevelSection::Volumes, "volume", &resolved.volumes, &merged.volumes),
+    ] {
+        for name in used_names {
+            collector.add_resource(section, &format!("{noun} {name}"), declared.get(name.as_str()));
+        }
     }
     collector.into_options()
 }
@@ -131,6 +119,7 @@ impl<'s, 'r, 'a> OptionCollector<'s, 'r, 'a> {
             | Field::Hostname
             | Field::Image
             | Field::Scale => {}
+            // A list only has the names of the networks, which `ComposeService` has too.
             Field::Networks if values.tree().is_sequence(node) => {}
             Field::Configs | Field::Ports | Field::Volumes => {
                 for item in values.tree().items(node) {

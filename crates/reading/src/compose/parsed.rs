@@ -47,16 +47,16 @@ impl ParsedComposeFile {
         let (has_exclamation_mark, has_brace, has_dollar) =
             (tree.contains_byte(b'!'), tree.contains_byte(b'{'), tree.contains_byte(b'$'));
 
-        let has_tags =
+        let has_merge_tags =
             has_exclamation_mark && [RESET_TAG, OVERRIDE_TAG].iter().any(|tag| tree.source().contains(tag));
-        let tags = if has_tags { TaggedNodes::find(&tree) } else { TaggedNodes::default() };
+        let tags = if has_merge_tags { TaggedNodes::find(&tree) } else { TaggedNodes::default() };
         let reset_entries =
-            if has_tags { remove_reset_nodes(&mut tree, &tags.inside_override) } else { Vec::new() };
+            if has_merge_tags { remove_reset_nodes(&mut tree, &tags.inside_override) } else { Vec::new() };
 
         let text = tree.source();
         let bytes = text.as_bytes();
         ParsedComposeFile {
-            has_merge_tags: has_tags,
+            has_merge_tags,
             nodes_inside_override: tags.inside_override,
             reset_spans: tags.reset_spans,
             reset_entries,

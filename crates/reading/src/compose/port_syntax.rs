@@ -16,9 +16,13 @@ const MAX_EXPANDED_PORTS: usize = 65;
 
 /// The result of parsing one entry of `ports`.
 pub(super) enum ParsedPort {
-    /// The mappings of the entry, and whether it is a long form with a number for `published`. For Compose,
-    /// `published: 9092` and `published: "9092"` are different ports.
-    Ports(Vec<PortMapping>, bool),
+    /// The entry is valid.
+    Ports {
+        mappings: Vec<PortMapping>,
+        /// Whether the entry is a long form with a number for `published`. For Compose, `published: 9092` and
+        /// `published: "9092"` are different ports.
+        published_is_number: bool,
+    },
     /// The container port or the protocol is unknown.
     Unknown,
     /// Compose rejects the entry with this message.
@@ -47,7 +51,7 @@ pub(super) fn parse_port_entry(values: &InterpolatedFile, item: NodeId) -> Parse
 /// Parses ports in the short form, which `docker run -p` also takes. Returns `None` if they are invalid or unknown.
 pub fn parse_short_ports(text: &Text) -> Option<Vec<PortMapping>> {
     match parse_short_form(text) {
-        ParsedPort::Ports(ports, _) => Some(ports),
+        ParsedPort::Ports { mappings, .. } => Some(mappings),
         ParsedPort::Unknown | ParsedPort::Refused(_) => None,
     }
 }
@@ -62,7 +66,7 @@ fn parse_short_form(text: &Text) -> ParsedPort {
         return ParsedPort::Unknown;
     }
     match parts.to_mapping(text) {
-        Ok(mapping) => ParsedPort::Ports(expand_range(mapping), false),
+        Ok(mapping) => ParsedPort::Ports { mappings: expand_range(mapping), published_is_number: false },
         Err(message) => ParsedPort::Refused(message),
     }
 }
@@ -244,7 +248,7 @@ fn parse_long_form(values: &InterpolatedFile, item: NodeId) -> ParsedPort {
         long_form: Some(Box::new(LongPort { target, published: published_text, mode: text_of("mode") })),
         protocol: protocol.map_or_else(|| "tcp".to_owned(), |protocol| protocol.as_str().to_owned()),
     };
-    ParsedPort::Ports(vec![mapping], is_integer("published"))
+    ParsedPort::Ports { mappings: vec![mapping], published_is_number: is_integer("published") }
 }
 
 /// Returns the key by which a port replaces an earlier one when files are merged (compose-go `override/uncity.go`, `portIndexer`).
@@ -280,7 +284,9 @@ mod tests {
         match parse_short_form(&text) {
             ParsedPort::Unknown => "unknown".to_owned(),
             ParsedPort::Refused(_) => "refused".to_owned(),
-            ParsedPort::Ports(ports, _) => ports.iter().map(describe_mapping).collect::<Vec<_>>().join(", "),
+            ParsedPort::Ports { mappings, .. } => {
+                mappings.iter().map(describe_mapping).collect::<Vec<_>>().join(", ")
+            }
         }
     }
 

@@ -1,4 +1,4 @@
-//! Reads a service's `ports`, merged from all files that set it.
+//! Reads a service's `ports`, merged from all of its *layers*: the documents and extended services that set the field.
 
 use std::net::IpAddr;
 
@@ -20,26 +20,26 @@ use crate::source::Span;
 /// The limit for the ports on the fast path, which compares each with all others.
 const MAX_FAST_PATH_PORTS: usize = 16;
 
-/// Returns the merged `ports` of a service, whether a port may be missing from them, and the location of the last `ports` key.
+/// Returns the merged `ports` of a service.
 ///
 /// A port replaces an earlier one with the same key, and takes its position.
 pub(super) fn read(
     loader: &mut ProjectLoader<'_, '_>,
     service_name: &str,
     service: &RawService,
-) -> (Vec<PortMapping>, bool, Option<Span>) {
-    let MergedPorts { ports, is_incomplete, key_span } = match read_without_merging(loader, service) {
-        Some(ports) => ports,
-        None => PortMerger::new(loader, service_name, service).merge_layers(),
-    };
-    (ports, is_incomplete, key_span)
+) -> MergedPorts {
+    read_without_merging(loader, service)
+        .unwrap_or_else(|| PortMerger::new(loader, service_name, service).merge_layers())
 }
 
+/// The ports of one service.
 #[derive(Default)]
-struct MergedPorts {
-    ports: Vec<PortMapping>,
-    is_incomplete: bool,
-    key_span: Option<Span>,
+pub(super) struct MergedPorts {
+    pub(super) ports: Vec<PortMapping>,
+    /// Whether a port may be missing, for example because an entry is invalid or has an unknown part.
+    pub(super) is_incomplete: bool,
+    /// The location of the last `ports` key.
+    pub(super) key_span: Option<Span>,
 }
 
 /// The fast path for nearly all services: a single layer with a few valid, distinct ports in the short form. Returns `None`
@@ -58,7 +58,7 @@ fn read_without_merging(loader: &mut ProjectLoader<'_, '_>, service: &RawService
 
     let mut ports: Vec<PortMapping> = Vec::with_capacity(items.len());
     for item in items {
-        let ParsedPort::Ports(mappings, _) = port_syntax::parse_port_entry(&values, *item) else {
+        let ParsedPort::Ports { mappings, .. } = port_syntax::parse_port_entry(&values, *item) else {
             return None;
         };
         for port in mappings {
@@ -187,7 +187,7 @@ impl<'s, 'r, 'a> PortMerger<'s, 'r, 'a> {
         let mut replaced_items = None;
         for &node in values.tree().items(layer.value.node) {
             match port_syntax::parse_port_entry(values, node) {
-                ParsedPort::Ports(ports, published_is_number) => {
+                ParsedPort::Ports { mappings, published_is_number } => {
                     let item = PortItem {
                         values,
                         node,
@@ -195,7 +195,7 @@ impl<'s, 'r, 'a> PortMerger<'s, 'r, 'a> {
                         is_included: is_from_include(layer),
                         is_compared_by_value: self.has_several_layers,
                     };
-                    item.push_entries(ports, &mut entries);
+                    item.push_entries(mappings, &mut entries);
                 }
                 ParsedPort::Unknown => self.is_incomplete = true,
                 ParsedPort::Refused(message) => {

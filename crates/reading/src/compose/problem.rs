@@ -154,9 +154,9 @@ impl ComposeProblem {
     /// Returns the message and the location with which compose-go rejects the project, or `None` if it tolerates this problem.
     pub fn refusal(&self, sources: &Sources) -> Option<(String, Option<Span>)> {
         Some(match self {
-            ComposeProblem::Unreadable { referenced_at: asked, path, reason } => {
-                let start = sources.find(path).map(|file| Span { file, start: 0, end: 0 });
-                (format!("{path} cannot be read: {reason}"), asked.or(start))
+            ComposeProblem::Unreadable { referenced_at, path, reason } => {
+                let file_start = sources.find(path).map(|file| Span { file, start: 0, end: 0 });
+                (format!("{path} cannot be read: {reason}"), referenced_at.or(file_start))
             }
             ComposeProblem::NotUtf8 { span } => ("the file is not UTF-8".to_owned(), Some(*span)),
             ComposeProblem::Syntax { span, message, .. } => (message.clone(), Some(*span)),
@@ -172,8 +172,8 @@ impl ComposeProblem {
             ComposeProblem::Invalid { span, message, .. }
             | ComposeProblem::Undeclared { span, message, .. }
             | ComposeProblem::Dotenv { span, message } => (message.clone(), Some(*span)),
-            ComposeProblem::MissingReference { span, path, referring_key: what } => {
-                (format!("the {what} {path} does not exist"), Some(*span))
+            ComposeProblem::MissingReference { span, path, referring_key } => {
+                (format!("the {referring_key} {path} does not exist"), Some(*span))
             }
             ComposeProblem::WindowsPath(path) => {
                 (format!("{} only exists on Windows", path.written), Some(path.span))
@@ -235,7 +235,7 @@ impl ComposeProblems {
                     span,
                     name: name.clone(),
                     service: service.map(str::to_owned),
-                    has_env_file: has_env_file,
+                    has_env_file,
                 },
                 InterpolationProblemKind::Required { name, .. } => {
                     ComposeProblem::Required { span, name: name.clone() }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::file_cache::ComposeFileCache;
+use super::file_cache::{ComposeFileCache, EnvFileFormat};
 use super::options::{DotenvExample, Options, ProjectSpec, ProjectView};
 use super::problem::{ComposeProblem, ComposeProblems};
 use super::variables::ComposeVariables;
@@ -101,6 +101,7 @@ fn select_env_files(
     }
 }
 
+/// Collects the variables of a project, one env file at a time.
 struct ProjectEnvReader<'r, 'a> {
     file_cache: &'r mut ComposeFileCache<'a>,
     view: ProjectView,
@@ -146,7 +147,7 @@ impl ProjectEnvReader<'_, '_> {
         self.file_cache.record_use(file, "example of a missing .env");
         self.files.push(file);
 
-        let mut parsed = Rc::unwrap_or_clone(self.file_cache.dotenv(file, false));
+        let mut parsed = Rc::unwrap_or_clone(self.file_cache.dotenv(file, EnvFileFormat::Dotenv));
         parsed.entries.retain(|entry| !example.unset.contains(entry.key.as_str()));
         for entry in &mut parsed.entries {
             if example.unknown.contains(entry.key.as_str())
@@ -237,7 +238,7 @@ pub(super) fn read_project_env_file(
     let parsed = if by_name::has_sh_extension(path) {
         dotenv::parse_sourced(file, file_cache.sources.file(file).content()).into()
     } else {
-        file_cache.dotenv(file, false)
+        file_cache.dotenv(file, EnvFileFormat::Dotenv)
     };
     problems.add_dotenv(&parsed);
 

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::file_cache::ComposeFileCache;
+use super::file_reference::FileReference;
 use super::merged_files::{MergedFiles, ScopedNode, TagReset};
 use super::options::ProjectView;
 use super::problem::{ComposeProblem, ComposeProblems};
@@ -50,13 +51,13 @@ pub(super) struct ProjectLoader<'r, 'a> {
     /// Whether the lines of an `env_file` reach the container as written, as they do with `docker stack deploy`.
     pub(super) has_raw_env_files: bool,
     /// The files that `extends` names, and the documents whose `extends` are being resolved.
-    pub(super) models: Vec<MergedFiles>,
-    /// The index in `models` of each extended file, by the file and the index of its scope.
-    pub(super) extended_model_indexes: HashMap<(FileId, u32), usize>,
-    /// What the tags in the last document of an extended file remove, by the index in `models`.
+    pub(super) extends_sources: Vec<MergedFiles>,
+    /// The index in `extends_sources` of each extended file, by the file and the index of its scope.
+    pub(super) source_index_by_extended_file: HashMap<(FileId, u32), usize>,
+    /// What the tags in the last document of an extended file remove, by the index in `extends_sources`.
     pub(super) extended_resets: HashMap<usize, Rc<Vec<TagReset>>>,
-    /// The files that the project refers to, each with `true` for `include` and `false` for `extends`.
-    pub(super) referenced_files: Vec<(FileId, bool)>,
+    /// The files that the project refers to, with `include` or `extends`.
+    pub(super) referenced_files: Vec<(FileId, FileReference)>,
     /// The file and name of each service that another one extends.
     pub(super) extended_services: HashSet<(FileId, String)>,
     /// The included files that are being read, the outermost first.
@@ -81,20 +82,20 @@ pub(super) struct ProjectLoader<'r, 'a> {
 
 impl<'r, 'a> ProjectLoader<'r, 'a> {
     pub(super) fn new(
-        store: &'r mut ComposeFileCache<'a>,
+        file_cache: &'r mut ComposeFileCache<'a>,
         view: ProjectView,
         folder: String,
         variables: ComposeVariables,
     ) -> ProjectLoader<'r, 'a> {
         ProjectLoader {
-            file_cache: store,
+            file_cache,
             view,
             scopes: vec![Rc::new(InterpolationScope { folder, variables: Rc::new(variables) })],
             problems: ComposeProblems::default(),
             host_env_files: Vec::new(),
             has_raw_env_files: false,
-            models: Vec::new(),
-            extended_model_indexes: HashMap::default(),
+            extends_sources: Vec::new(),
+            source_index_by_extended_file: HashMap::default(),
             extended_resets: HashMap::default(),
             referenced_files: Vec::new(),
             extended_services: HashSet::default(),

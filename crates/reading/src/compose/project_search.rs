@@ -110,7 +110,7 @@ impl ProjectFinder<'_> {
         claimed_files: &HashSet<FileId>,
     ) -> Vec<LoadedFolder> {
         let sort_key = |candidate: &ComposeCandidate| {
-            let name = self.store.sources.name(candidate.file);
+            let name = self.file_cache.sources.name(candidate.file);
             (path::parent(name), name)
         };
         candidates.order_by(|a, b| sort_key(a).cmp(&sort_key(b)));
@@ -126,7 +126,7 @@ impl ProjectFinder<'_> {
             let may_be_joined = folder.as_ref().is_some_and(|folder| may_join(&folder.projects));
             if !may_be_joined {
                 for candidate in group {
-                    self.store.drop_tree(candidate.file);
+                    self.file_cache.drop_tree(candidate.file);
                 }
             }
             folders.extend(folder);
@@ -158,17 +158,17 @@ impl ProjectFinder<'_> {
 
     /// Returns `true` if `file` is a compose file. Otherwise, records it as skipped and frees its YAML tree.
     fn accept_if_compose_file(&mut self, file: FileId) -> bool {
-        let source = self.store.sources.file(file);
+        let source = self.file_cache.sources.file(file);
         let result = if may_be_compose_file(source.name(), source.bytes()) {
-            let parsed = self.store.yaml(file);
-            recognise_compose_file(self.store.sources.name(file), &parsed)
+            let parsed = self.file_cache.yaml(file);
+            recognise_compose_file(self.file_cache.sources.name(file), &parsed)
         } else {
             Err(NO_SERVICES)
         };
 
         let Err(reason) = result else { return true };
         self.skipped.push((file, reason.to_owned()));
-        self.store.drop_tree(file);
+        self.file_cache.drop_tree(file);
         false
     }
 
@@ -187,7 +187,7 @@ impl ProjectFinder<'_> {
         // A sibling that completes no fragment is dropped again, because the user did not ask for it.
         joined.retain(|loaded| loaded.project.files.iter().any(|file| files.contains(file)));
         for file in files {
-            self.store.drop_tree(file);
+            self.file_cache.drop_tree(file);
         }
         joined
     }
@@ -208,13 +208,13 @@ impl ProjectFinder<'_> {
             if candidate.role != Role::Yaml || path::parent(&candidate.path) != folder {
                 continue;
             }
-            let Ok(file) = self.store.open(&candidate.path) else { continue };
+            let Ok(file) = self.file_cache.open(&candidate.path) else { continue };
             if loaded_files.contains(&file) || claimed_files.contains(&file) {
                 continue;
             }
-            let source = self.store.sources.file(file);
+            let source = self.file_cache.sources.file(file);
             if may_be_compose_file(source.name(), source.bytes())
-                && recognise_compose_file(&candidate.path, &self.store.yaml(file)).is_ok()
+                && recognise_compose_file(&candidate.path, &self.file_cache.yaml(file)).is_ok()
             {
                 siblings.push(ComposeCandidate { file, is_named: false });
             }

@@ -129,7 +129,8 @@ impl ProjectFinder<'_> {
     fn find_main_file(&mut self, folder: &str, compose_files: &[ComposeCandidate]) -> Option<FileId> {
         // Discovery would have found a main file, but it does not run for the files that the user names.
         let may_exist = compose_files.iter().any(|candidate| {
-            candidate.is_named || is_default_file(path::file_name(self.store.sources.name(candidate.file)))
+            candidate.is_named
+                || is_default_file(path::file_name(self.file_cache.sources.name(candidate.file)))
         });
         if may_exist { self.open_first_of(folder, &COMPOSE_FILES) } else { None }
     }
@@ -146,8 +147,9 @@ impl ProjectFinder<'_> {
 
     /// Removes the override files from `files`, and records them as skipped. Compose reads at most one, and none with `-f`.
     fn skip_override_files(&mut self, files: &mut Vec<FileId>) {
-        let is_override =
-            |file: &mut FileId| OVERRIDE_FILES.contains(&path::file_name(self.store.sources.name(*file)));
+        let is_override = |file: &mut FileId| {
+            OVERRIDE_FILES.contains(&path::file_name(self.file_cache.sources.name(*file)))
+        };
         for file in files.extract_if(.., is_override) {
             self.skipped.push((file, "an override file that Compose does not read here".to_owned()));
         }
@@ -155,10 +157,10 @@ impl ProjectFinder<'_> {
 
     /// Opens the first of the files called `names` that is readable in `folder`.
     fn open_first_of(&mut self, folder: &str, names: &[&str]) -> Option<FileId> {
-        names.iter().find_map(|name| self.store.open(&path::child(folder, name)).ok())
+        names.iter().find_map(|name| self.file_cache.open(&path::child(folder, name)).ok())
     }
 
     pub(super) fn folder_of_candidate(&self, candidate: &ComposeCandidate) -> &str {
-        path::parent(self.store.sources.name(candidate.file))
+        path::parent(self.file_cache.sources.name(candidate.file))
     }
 }

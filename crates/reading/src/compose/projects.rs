@@ -62,15 +62,15 @@ pub(super) fn read_projects_in_view(
     let candidates = candidates.iter().map(|&(file, is_named)| ComposeCandidate { file, is_named }).collect();
     let mut finder = ProjectFinder::new(files, sources, options, view);
     let mut loaded_projects = finder.load_all_projects(candidates, knowledge);
-    mark_templates_across_projects(&mut loaded_projects, finder.store.sources, &finder.named_files);
+    mark_templates_across_projects(&mut loaded_projects, finder.file_cache.sources, &finder.named_files);
 
     let mut projects = Vec::with_capacity(loaded_projects.len());
     for mut loaded in loaded_projects {
-        report_undeclared_uses(&mut loaded, finder.store.sources);
+        report_undeclared_uses(&mut loaded, finder.file_cache.sources);
         projects.push((loaded.project, loaded.starts));
     }
 
-    let (skipped, used, comments) = (finder.skipped, finder.store.file_uses, finder.store.comments);
+    let (skipped, used, comments) = (finder.skipped, finder.file_cache.file_uses, finder.file_cache.comments);
     let sort_key = |(project, starts): &(ComposeProject, ComposeStarts)| {
         file_to_sort_by(project, starts, knowledge).map(|file| sources.name(file))
     };
@@ -189,7 +189,7 @@ pub fn resolve_project(
         }
     }
 
-    let refused = project.problems.iter().find_map(|problem| problem.refusal(finder.store.sources));
+    let refused = project.problems.iter().find_map(|problem| problem.refusal(finder.file_cache.sources));
     if refused.is_some() {
         project.services.clear();
     }

@@ -14,8 +14,8 @@ use crate::text::Text;
 use crate::yaml::NodeId;
 
 /// Reports what Compose rejects in the resources of a fully merged project.
-pub(super) fn check_all(loader: &mut ProjectLoader<'_, '_>, model: &MergedFiles) {
-    for (_, kind, resources) in model.resources() {
+pub(super) fn check_all(loader: &mut ProjectLoader<'_, '_>, merged: &MergedFiles) {
+    for (_, kind, resources) in merged.resources() {
         for (name, resource) in resources.iter() {
             check(loader, kind, name, resource, MergeStage::Complete);
             check_conflicting_names(loader, kind, name, resource, MAIN_SCOPE);

@@ -97,39 +97,41 @@ const NUMBER_PATHS: [&str; 4] = [
 
 /// Returns the parts of a file that only Compose understands. A template or invalid YAML has none.
 pub fn compose_only_parts(file: FileId, content: &FileContent) -> Vec<ComposeOnlyPart> {
-    let parsed = ParsedComposeFile::new(file, content, false);
+    let with_comments = false;
+    let parsed = ParsedComposeFile::new(file, content, with_comments);
     if parsed.is_template || !parsed.tree.problems().is_empty() {
         return Vec::new();
     }
     let Some(&root) = parsed.tree.documents().first() else { return Vec::new() };
 
-    let mut search = Search { tree: &parsed.tree, root: Field { key: "", value: root }, parts: Vec::new() };
-    search.check_version();
-    search.check_keys();
-    search.check_long_forms();
-    search.check_types();
-    search.check_variables_and_tags();
+    let mut collector =
+        PartCollector { tree: &parsed.tree, root: KeyedValue { key: "", value: root }, parts: Vec::new() };
+    collector.check_version();
+    collector.check_keys();
+    collector.check_long_forms();
+    collector.check_types();
+    collector.check_variables_and_tags();
     for span in &parsed.reset_spans {
-        search.add(UnsupportedStackFeature::MergeTag, "!reset", *span);
+        collector.add(UnsupportedStackFeature::MergeTag, "!reset", *span);
     }
-    search.parts
+    collector.parts
 }
 
 /// A value with its key. The items of a list have the key of that list.
 #[derive(Clone, Copy)]
-struct Field<'t> {
+struct KeyedValue<'t> {
     key: &'t str,
     value: NodeId,
 }
 
 /// Collects the Compose-only parts of one YAML document.
-struct Search<'t> {
+struct PartCollector<'t> {
     tree: &'t YamlTree,
-    root: Field<'t>,
+    root: KeyedValue<'t>,
     parts: Vec<ComposeOnlyPart>,
 }
 
-impl<'t> Search<'t> {
+impl<'t> PartCollector<'t> {
     fn check_version(&mut self) {
         for field in self.fields_at(&["version"]) {
             if self.tree.str(field.value).is_some_and(|version| version.starts_with(['1', '2'])) {
@@ -157,11 +159,11 @@ impl<'t> Search<'t> {
             if let Some(first) = self.tree.entries(field.value).first() {
                 // Point at the first `condition`, or else at the name of the first dependency.
                 let value = self.tree.get(first.value, "condition").map_or(first.key, |entry| entry.value);
-                self.add_field(UnsupportedStackFeature::Conditions, Field { value, ..field });
+                self.add_field(UnsupportedStackFeature::Conditions, KeyedValue { value, ..field });
             }
         }
         for field in self.fields_at(&["services.*.env_file.*.path"]) {
-            self.add_field(UnsupportedStackFeature::EnvFileOptions, Field { key: "env_file", ..field });
+            self.add_field(UnsupportedStackFeature::EnvFileOptions, KeyedValue { key: "env_file", ..field });
         }
     }
 
@@ -196,7 +198,7 @@ impl<'t> Search<'t> {
                     pending.extend(pairs.iter().rev().map(|&(key, value)| self.field(key, value)))
                 }
                 YamlKind::Sequence(items) => {
-                    pending.extend(items.iter().rev().map(|&value| Field { value, ..field }))
+                    pending.extend(items.iter().rev().map(|&value| KeyedValue { value, ..field }))
                 }
                 YamlKind::Scalar(text) => {
                     if let Some(feature) = unsupported_interpolation(text) {
@@ -209,7 +211,7 @@ impl<'t> Search<'t> {
     }
 
     /// Returns the fields that match any of the dotted `paths`. The empty path matches the root.
-    fn fields_at(&self, paths: &[&str]) -> Vec<Field<'t>> {
+    fn fields_at(&self, paths: &[&str]) -> Vec<KeyedValue<'t>> {
         let mut matches = Vec::new();
         for path in paths {
             let mut fields = vec![self.root];
@@ -223,14 +225,16 @@ impl<'t> Search<'t> {
     }
 
     /// Returns the entries of a mapping, or the items of a list.
-    fn children(&self, parent: Field<'t>) -> Vec<Field<'t>> {
+    fn children(&self, parent: KeyedValue<'t>) -> Vec<KeyedValue<'t>> {
         let entries =
             self.tree.entries(parent.value).into_iter().map(|entry| self.field(entry.key, entry.value));
-        entries.chain(self.tree.items(parent.value).iter().map(|&value| Field { value, ..parent })).collect()
+        entries
+            .chain(self.tree.items(parent.value).iter().map(|&value| KeyedValue { value, ..parent }))
+            .collect()
     }
 
-    fn field(&self, key: NodeId, value: NodeId) -> Field<'t> {
-        Field { key: self.tree.str(key).unwrap_or_default(), value }
+    fn field(&self, key: NodeId, value: NodeId) -> KeyedValue<'t> {
+        KeyedValue { key: self.tree.str(key).unwrap_or_default(), value }
     }
 
     /// Returns the text of a string, and `None` for other scalars such as numbers.
@@ -238,7 +242,7 @@ impl<'t> Search<'t> {
         self.tree.str(node).filter(|_| self.tree.scalar_type(node) == Some(ScalarType::String))
     }
 
-    fn add_field(&mut self, feature: UnsupportedStackFeature, field: Field<'_>) {
+    fn add_field(&mut self, feature: UnsupportedStackFeature, field: KeyedValue<'_>) {
         self.add(feature, field.key, self.tree.span(self.tree.resolve(field.value).unwrap_or(field.value)));
     }
 

@@ -120,8 +120,8 @@ fn variables_come_from_env_files_and_leave_holes() {
         .problems
         .iter()
         .map(|p| match p {
-            ComposeProblem::Unset { span, name, service, has_env_file: has_env } => {
-                (sources.text(*span).into_owned(), name.as_str(), service.as_deref(), *has_env)
+            ComposeProblem::Unset { span, name, service, has_env_file } => {
+                (sources.text(*span).into_owned(), name.as_str(), service.as_deref(), *has_env_file)
             }
             other => panic!("{other:?}"),
         })

@@ -28,8 +28,8 @@ pub(super) struct ComposeVariables {
 impl ComposeVariables {
     /// Creates an empty scope inside `outer`.
     pub(super) fn inside(outer: Rc<ComposeVariables>) -> ComposeVariables {
-        let has_file = outer.has_env_file;
-        ComposeVariables { outer: Some(outer), has_env_file: has_file, ..ComposeVariables::default() }
+        let has_env_file = outer.has_env_file;
+        ComposeVariables { outer: Some(outer), has_env_file, ..ComposeVariables::default() }
     }
 
     /// Sets a variable, replacing any earlier value in this scope.

@@ -39,8 +39,7 @@ pub(in crate::compose) fn overridden_entries(
 fn layers_merged_before_validation<'s>(service: &'s RawService, layer: &FieldLayer) -> Vec<&'s FieldLayer> {
     let mut layers = Vec::new();
     for later in service.layers.iter().skip_while(|earlier| !std::ptr::eq(*earlier, layer)) {
-        if later.field == layer.field && later.reset_layer_count.is_none() && later.document == layer.document
-        {
+        if later.field == layer.field && !later.is_reset() && later.document == layer.document {
             layers.push(later);
             if !later.is_base {
                 break;
@@ -109,10 +108,11 @@ fn long_port_key(values: &InterpolatedFile, port: NodeId) -> Option<String> {
         }
     }
 
-    let ParsedPort::Ports(ports, is_number) = port_syntax::parse_port_entry(values, port) else {
+    let ParsedPort::Ports { mappings, published_is_number } = port_syntax::parse_port_entry(values, port)
+    else {
         return None;
     };
-    Some(port_syntax::port_merge_key(ports.first()?, is_number))
+    Some(port_syntax::port_merge_key(mappings.first()?, published_is_number))
 }
 
 /// Returns the key of an `env_file` entry whose path is `written` relative to `folder` (compose-go `paths/resolve.go`).

@@ -66,7 +66,7 @@ pub(super) fn report_cycles(services: &[ServiceWithReferences], problems: &mut C
                     stack.push((edge.target, target_edges.iter()))
                 }
                 (Some(Visit::InProgress), _) => {
-                    let name = services.get(*current).map(|references| references.service.name.as_str());
+                    let name = services.get(*current).map(|resolved| resolved.service.name.as_str());
                     problems.refuse(edge.reference.span(), name, "these services have a circular dependency");
                 }
                 _ => {}
@@ -80,12 +80,12 @@ fn edges_by_service(services: &[ServiceWithReferences]) -> Vec<Vec<Edge<'_>>> {
     let index_by_name: HashMap<&str, usize> = services
         .iter()
         .enumerate()
-        .map(|(index, references)| (references.service.name.as_str(), index))
+        .map(|(index, resolved)| (resolved.service.name.as_str(), index))
         .collect();
 
     let mut edges = Vec::with_capacity(services.len());
-    for references in services {
-        let service_edges = dependency_names(&references.service).filter_map(|reference| {
+    for resolved in services {
+        let service_edges = dependency_names(&resolved.service).filter_map(|reference| {
             let target = *index_by_name.get(reference.known_str()?)?;
             Some(Edge { target, reference })
         });

@@ -25,14 +25,14 @@ pub(super) fn check(
     problems: &mut ComposeProblems,
 ) {
     let mut container_names = HashSet::default();
-    for references in services {
-        let service = &references.service;
+    for resolved in services {
+        let service = &resolved.service;
         if !has_selected_profiles && !service.profiles.is_empty() {
             continue;
         }
 
-        check_network_mode(references, problems);
-        for (span, message) in &references.clashes {
+        check_network_mode(resolved, problems);
+        for (span, message) in &resolved.clashes {
             problems.refuse(*span, Some(service.name.as_str()), message.clone());
         }
         check_container_name(service, &mut container_names, problems);
@@ -41,10 +41,10 @@ pub(super) fn check(
     dependencies::report_cycles(services, problems);
 }
 
-fn check_network_mode(references: &ServiceWithReferences, problems: &mut ComposeProblems) {
-    let service = &references.service;
+fn check_network_mode(resolved: &ServiceWithReferences, problems: &mut ComposeProblems) {
+    let service = &resolved.service;
     if let Some(mode) = &service.network_mode
-        && let Some(network) = references.networks.first()
+        && let Some(network) = resolved.networks.first()
         && mode.known_str().is_some_and(|mode| !mode.is_empty())
     {
         problems.refuse(network.span(), Some(service.name.as_str()), MODE_WITH_NETWORKS);

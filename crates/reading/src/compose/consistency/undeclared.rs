@@ -47,14 +47,8 @@ pub(in crate::compose) struct UndeclaredUse {
 impl UndeclaredUse {
     fn new(service: &ComposeService, item: UndeclaredItem, span: Span, message: String) -> UndeclaredUse {
         let name_span = service.name.span();
-        let extending = if name_span.file == span.file { None } else { Some(name_span) };
-        UndeclaredUse {
-            item,
-            span,
-            service: service.name.as_str().to_owned(),
-            message,
-            extending_service: extending,
-        }
+        let extending_service = if name_span.file == span.file { None } else { Some(name_span) };
+        UndeclaredUse { item, span, service: service.name.as_str().to_owned(), message, extending_service }
     }
 }
 
@@ -86,21 +80,22 @@ pub(in crate::compose) fn find_undeclared_uses(
     let declarations = Declarations::new(merged, services);
 
     let mut uses = Vec::new();
-    for references in services.iter().filter(|references| references.is_enabled) {
-        uses.extend(missing_image(references));
-        declarations.check_networks(references, &mut uses);
-        declarations.check_resources(references, &mut uses);
-        declarations.check_build_contexts(references, &mut uses);
-        declarations.check_dependencies(&references.service, &mut uses);
+    for resolved in services.iter().filter(|resolved| resolved.is_enabled) {
+        uses.extend(missing_image(resolved));
+        declarations.check_networks(resolved, &mut uses);
+        declarations.check_resources(resolved, &mut uses);
+        declarations.check_build_contexts(resolved, &mut uses);
+        declarations.check_dependencies(&resolved.service, &mut uses);
     }
     uses
 }
 
-fn missing_image(references: &ServiceWithReferences) -> Option<UndeclaredUse> {
-    let service = &references.service;
+/// Returns a use of [`UndeclaredItem::Image`] if the service needs an `image` or a `build`, and has neither.
+fn missing_image(resolved: &ServiceWithReferences) -> Option<UndeclaredUse> {
+    let service = &resolved.service;
     let has_image = service.image.as_ref().is_some_and(|image| !image.as_str().is_empty());
     // A service with a `provider` needs no image, and a base that could not be read may have one.
-    if has_image || service.build.is_some() || references.has_provider || references.has_missing_base {
+    if has_image || service.build.is_some() || resolved.has_provider || resolved.has_missing_base {
         return None;
     }
 
@@ -121,22 +116,22 @@ impl<'p> Declarations<'p> {
     fn new(merged: &'p MergedFiles, services: &'p [ServiceWithReferences]) -> Declarations<'p> {
         // The services are only indexed if one of them refers to another.
         let indexed = if services.iter().any(refers_to_service) { services } else { &[] };
-        let with_build = indexed.iter().filter(|references| references.service.build.is_some());
+        let with_build = indexed.iter().filter(|resolved| resolved.service.build.is_some());
 
         Declarations {
             merged,
             is_enabled_by_service: indexed
                 .iter()
-                .map(|references| (references.service.name.as_str(), references.is_enabled))
+                .map(|resolved| (resolved.service.name.as_str(), resolved.is_enabled))
                 .collect(),
-            services_with_build: with_build.map(|references| references.service.name.as_str()).collect(),
+            services_with_build: with_build.map(|resolved| resolved.service.name.as_str()).collect(),
             has_default_network: merged.networks.contains("default")
                 || services.iter().any(is_on_default_network),
         }
     }
 
-    fn check_networks(&self, references: &ServiceWithReferences, uses: &mut Vec<UndeclaredUse>) {
-        for network in &references.networks {
+    fn check_networks(&self, resolved: &ServiceWithReferences, uses: &mut Vec<UndeclaredUse>) {
+        for network in &resolved.networks {
             let Some(name) = network.known_str() else { continue };
             if self.merged.networks.contains(name) || (name == "default" && self.has_default_network) {
                 continue;
@@ -144,16 +139,16 @@ impl<'p> Declarations<'p> {
 
             let item = UndeclaredItem::Network(name.to_owned());
             let message = format!("the network `{name}` is not declared");
-            uses.push(UndeclaredUse::new(&references.service, item, network.span(), message));
+            uses.push(UndeclaredUse::new(&resolved.service, item, network.span(), message));
         }
     }
 
-    fn check_resources(&self, references: &ServiceWithReferences, uses: &mut Vec<UndeclaredUse>) {
+    fn check_resources(&self, resolved: &ServiceWithReferences, uses: &mut Vec<UndeclaredUse>) {
         let sections: [(&str, &[Text], &NamedItems<RawResource>, ItemVariant); 4] = [
-            ("volume", &references.volumes, &self.merged.volumes, UndeclaredItem::Volume),
-            ("config", &references.configs, &self.merged.configs, UndeclaredItem::Config),
-            ("secret", &references.secrets, &self.merged.secrets, UndeclaredItem::Secret),
-            ("model", &references.models, &self.merged.models, UndeclaredItem::Model),
+            ("volume", &resolved.volumes, &self.merged.volumes, UndeclaredItem::Volume),
+            ("config", &resolved.configs, &self.merged.configs, UndeclaredItem::Config),
+            ("secret", &resolved.secrets, &self.merged.secrets, UndeclaredItem::Secret),
+            ("model", &resolved.models, &self.merged.models, UndeclaredItem::Model),
         ];
 
         for (kind, used_names, section, variant) in sections {
@@ -163,7 +158,7 @@ impl<'p> Declarations<'p> {
                 {
                     let message = format!("the {kind} `{name}` is not declared");
                     uses.push(UndeclaredUse::new(
-                        &references.service,
+                        &resolved.service,
                         variant(name.to_owned()),
                         used_name.span(),
                         message,
@@ -174,8 +169,8 @@ impl<'p> Declarations<'p> {
     }
 
     /// Checks that each service whose image is used as a build context exists and is built.
-    fn check_build_contexts(&self, references: &ServiceWithReferences, uses: &mut Vec<UndeclaredUse>) {
-        for context in &references.build_contexts {
+    fn check_build_contexts(&self, resolved: &ServiceWithReferences, uses: &mut Vec<UndeclaredUse>) {
+        for context in &resolved.build_contexts {
             let Some(name) = context.known_str() else { continue };
             let message = if !self.is_enabled_by_service.contains_key(name) {
                 format!("the service `{name}` does not exist")
@@ -186,7 +181,7 @@ impl<'p> Declarations<'p> {
             };
 
             let item = UndeclaredItem::Service(name.to_owned());
-            uses.push(UndeclaredUse::new(&references.service, item, context.span(), message));
+            uses.push(UndeclaredUse::new(&resolved.service, item, context.span(), message));
         }
     }
 
@@ -207,16 +202,16 @@ impl<'p> Declarations<'p> {
     }
 }
 
-fn refers_to_service(references: &ServiceWithReferences) -> bool {
-    !references.build_contexts.is_empty() || dependency_names(&references.service).next().is_some()
+fn refers_to_service(resolved: &ServiceWithReferences) -> bool {
+    !resolved.build_contexts.is_empty() || dependency_names(&resolved.service).next().is_some()
 }
 
 /// Returns `true` if the service is attached to the network `default`, which Compose then declares (`loader/normalize.go`).
-fn is_on_default_network(references: &ServiceWithReferences) -> bool {
-    if references.has_provider || references.service.network_mode.is_some() {
+fn is_on_default_network(resolved: &ServiceWithReferences) -> bool {
+    if resolved.has_provider || resolved.service.network_mode.is_some() {
         return false;
     }
-    references.networks.is_empty() || references.networks.iter().any(|network| network.as_str() == "default")
+    resolved.networks.is_empty() || resolved.networks.iter().any(|network| network.as_str() == "default")
 }
 
 /// Returns `true` if `depends_on` lists `name` with `required: false`, and `service` does not share the network stack of `name`.

@@ -8,15 +8,12 @@ use super::mapping::EnvironmentMapping;
 use crate::compose::field::Field;
 use crate::compose::layers::{extending_service_has_value, refuse_null};
 use crate::compose::merged_files::{FieldLayer, RawService};
-use crate::compose::project_loader::{MergeStage, ProjectLoader, TOO_LARGE};
+use crate::compose::project_loader::{MAIN_SCOPE, MergeStage, ProjectLoader, TOO_LARGE};
 use crate::compose::values::InterpolatedFile;
 use crate::compose::variable_table::VariableTable;
 use crate::compose::variables::ComposeVariables;
 use crate::gap::{GapCause, InputGap};
 use crate::hash::HashSet;
-
-/// The index of the scope of the project's own files.
-const PROJECT_SCOPE: u32 = 0;
 
 /// Returns the variables that `environment` sets, and the reason why it may set further ones.
 pub(super) fn read_inline_environment(
@@ -24,8 +21,7 @@ pub(super) fn read_inline_environment(
     service_name: &str,
     service: &RawService,
 ) -> (VariableTable, Option<InputGap>) {
-    let mut value_layers =
-        service.layers_of(Field::Environment).filter(|layer| layer.reset_layer_count.is_none());
+    let mut value_layers = service.value_layers(Field::Environment);
     let mut reader = InlineReader {
         service_name,
         service,
@@ -60,7 +56,7 @@ impl InlineReader<'_> {
     fn read_layer(&mut self, loader: &mut ProjectLoader<'_, '_>, index: usize, layer: &FieldLayer) {
         let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         self.table.current_layer += 1;
-        if layer.reset_layer_count.is_some() {
+        if layer.is_reset() {
             self.remove_reset_variable(&values, layer);
             return;
         }
@@ -116,7 +112,7 @@ impl InlineReader<'_> {
         layer: &FieldLayer,
     ) {
         let mapping = EnvironmentMapping { values, node: layer.value.node, service_name: self.service_name };
-        let project_scope = loader.scope(PROJECT_SCOPE);
+        let project_scope = loader.scope(MAIN_SCOPE);
         if !self.is_merged {
             mapping.read_unmerged(&project_scope.variables, &mut loader.problems, &mut self.table);
             return;
@@ -170,10 +166,8 @@ fn keys_reset_before_merge(
     service: &RawService,
     index: usize,
 ) -> HashSet<String> {
-    let following_resets = service
-        .layers_of(Field::Environment)
-        .skip(index + 1)
-        .take_while(|layer| layer.reset_layer_count.is_some());
+    let following_resets =
+        service.layers_of(Field::Environment).skip(index + 1).take_while(|layer| layer.is_reset());
 
     let mut keys = HashSet::default();
     for reset in following_resets.filter(|layer| resets_single_layer(layer)) {
@@ -202,7 +196,7 @@ impl MergePoint {
         let mut is_first_in_scope = true;
         let mut innermost: Option<Rc<ComposeVariables>> = None;
         for (other_index, other) in service.layers_of(Field::Environment).enumerate() {
-            if other_index == index || other.reset_layer_count.is_some() {
+            if other_index == index || other.is_reset() {
                 continue;
             }
 

@@ -17,7 +17,16 @@ use super::variable_table::VariableTable;
 use crate::container::{OtherOption, Variable};
 use crate::gap::InputGap;
 
-/// Returns the variables of a service, the reason why it may have further variables, and its `env_file` entries.
+/// The environment of one service.
+pub(super) struct MergedEnvironment {
+    pub(super) variables: Vec<Variable>,
+    /// Why `variables` may be incomplete.
+    pub(super) gap: Option<InputGap>,
+    /// The entries of `env_file`.
+    pub(super) env_files: Vec<OtherOption>,
+}
+
+/// Merges the variables in a service's `environment` with those in its env files.
 ///
 /// Unless `loads_env_files` is set, the `env_file` entries are only validated, and none are returned.
 pub(super) fn read(
@@ -25,11 +34,11 @@ pub(super) fn read(
     service_name: &str,
     service: &RawService,
     loads_env_files: bool,
-) -> (Vec<Variable>, Option<InputGap>, Vec<OtherOption>) {
+) -> MergedEnvironment {
     let (inline_variables, mut gap) = inline::read_inline_environment(loader, service_name, service);
     let env_files = service_env_files::merged_env_files(loader, service_name, service);
     if !loads_env_files || env_files.is_empty() {
-        return (inline_variables.into_list(), gap, Vec::new());
+        return MergedEnvironment { variables: inline_variables.into_list(), gap, env_files: Vec::new() };
     }
 
     let env_file_options = env_files.iter().map(ServiceEnvFile::as_option).collect();
@@ -48,7 +57,7 @@ pub(super) fn read(
             variables.iter().filter_map(|variable| check_quotes_from_raw_env_file(variable, service_name));
         loader.problems.list.extend(problems);
     }
-    (variables, gap, env_file_options)
+    MergedEnvironment { variables, gap, env_files: env_file_options }
 }
 
 /// Returns a problem if a value from an env file is still in quotes. `docker stack deploy` passes `A="1"` on with its quotes.

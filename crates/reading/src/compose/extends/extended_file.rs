@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use crate::compose::field::Field;
-use crate::compose::include::FileReference;
+use crate::compose::file_reference::FileReference;
 use crate::compose::merged_files::{MergedFiles, ScopedNode, TagReset};
 use crate::compose::project_loader::ProjectLoader;
 use crate::compose::{canonical, file_checks};
@@ -24,17 +24,17 @@ pub(super) fn load_extended_file(
     let file = loader.open_referenced_file(file_path, &outer.folder, FileReference::Extends)?;
     let folder = path::parent(loader.file_cache.sources.name(file)).to_owned();
     let scope = loader.add_scope(folder, Rc::clone(&outer.variables));
-    if let Some(index) = loader.extended_model_indexes.get(&(file, scope)) {
+    if let Some(index) = loader.source_index_by_extended_file.get(&(file, scope)) {
         return Some(*index);
     }
 
     let (merged, last_resets) = merge_documents(loader, file, scope);
-    let index = loader.models.len();
-    loader.models.push(merged);
+    let index = loader.extends_sources.len();
+    loader.extends_sources.push(merged);
     if !last_resets.is_empty() {
         loader.extended_resets.insert(index, Rc::new(last_resets));
     }
-    loader.extended_model_indexes.insert((file, scope), index);
+    loader.source_index_by_extended_file.insert((file, scope), index);
     Some(index)
 }
 
@@ -66,7 +66,7 @@ fn merge_documents(
 /// Reports values that have no canonical form. Compose checks this for all services of the file, even those that are not extended.
 fn check_canonical_form(loader: &mut ProjectLoader<'_, '_>, document: &MergedFiles) {
     for (name, service) in document.services.iter() {
-        for layer in service.layers.iter().filter(|layer| layer.reset_layer_count.is_none()) {
+        for layer in service.layers.iter().filter(|layer| !layer.is_reset()) {
             let values = loader.interpolated_file(layer.value.file, layer.value.scope);
             let field = layer.field.name();
             let violation = canonical::check_unless_overridden(loader, service, layer, |overridden| {

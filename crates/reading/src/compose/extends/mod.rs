@@ -34,7 +34,7 @@ type ResetsByService<'r> = HashMap<&'r str, Vec<&'r TagReset>>;
 #[derive(Clone, Copy)]
 struct ServiceIndex {
     /// The index of the service's [`MergedFiles`] in the loader.
-    model: usize,
+    source: usize,
     /// The position of the service in those files.
     position: usize,
 }
@@ -59,26 +59,26 @@ impl ProjectLoader<'_, '_> {
 
         // The document is moved into the loader, so that its services are indexed like those of extended files.
         let service_count = document.services.slot_count();
-        let model = self.models.len();
-        self.models.push(std::mem::take(document));
+        let source = self.extends_sources.len();
+        self.extends_sources.push(std::mem::take(document));
 
         let resets = group_by_service(resets);
         for position in 0..service_count {
-            self.extend_service(ServiceIndex { model, position }, 0, &resets);
+            self.extend_service(ServiceIndex { source, position }, 0, &resets);
         }
 
         // The slot stays, so that the indexes of the files read in the meantime remain valid for later documents.
-        if let Some(resolved) = self.models.get_mut(model) {
+        if let Some(resolved) = self.extends_sources.get_mut(source) {
             std::mem::swap(resolved, document);
         }
     }
 
     fn indexed_service(&self, index: ServiceIndex) -> Option<&RawService> {
-        self.models.get(index.model)?.services.get_by_index(index.position)
+        self.extends_sources.get(index.source)?.services.get_by_index(index.position)
     }
 
     fn indexed_service_mut(&mut self, index: ServiceIndex) -> Option<&mut RawService> {
-        self.models.get_mut(index.model)?.services.get_by_index_mut(index.position)
+        self.extends_sources.get_mut(index.source)?.services.get_by_index_mut(index.position)
     }
 
     /// Returns the last value of the service's `extends` field.
@@ -137,21 +137,22 @@ impl ProjectLoader<'_, '_> {
             return None;
         }
 
-        let base_model = match &target.file {
+        let base_source = match &target.file {
             Some(file) => extended_file::load_extended_file(self, file, extends.scope)?,
-            None => index.model,
+            None => index.source,
         };
-        let base = self.find_base(&values, extends.node, &target.service, base_model)?;
+        let base = self.find_base(&values, extends.node, &target.service, base_source)?;
 
-        if base.model == index.model {
+        if base.source == index.source {
             self.extend_service(base, depth + 1, resets);
         } else {
             // In another file, the tags of that file's last document apply to what the base inherits.
-            let file_resets = self.extended_resets.get(&base.model).map_or_else(Rc::default, Rc::clone);
+            let file_resets = self.extended_resets.get(&base.source).map_or_else(Rc::default, Rc::clone);
             self.extend_service(base, depth + 1, &group_by_service(&file_resets));
         }
 
-        let is_in_extended_file = self.extended_model_indexes.values().any(|model| *model == base.model);
+        let is_in_extended_file =
+            self.source_index_by_extended_file.values().any(|source| *source == base.source);
         if is_in_extended_file {
             let base_key = self.indexed_service(base)?.key;
             extended_file::report_unknown_keys(self, base_key, target.service.as_str());
@@ -162,14 +163,14 @@ impl ProjectLoader<'_, '_> {
         Some(inheritance)
     }
 
-    /// Looks up the service that `extends` names in `model`, and records it as a base. Reports a service that is unknown, is missing,
-    /// or would close a cycle.
+    /// Looks up the service that `extends` names in the file or document with the index `source`, and records it as a base.
+    /// Reports a service that is unknown, is missing, or would close a cycle.
     fn find_base(
         &mut self,
         values: &InterpolatedFile,
         extends: NodeId,
         base_name: &Text,
-        model: usize,
+        source: usize,
     ) -> Option<ServiceIndex> {
         let span = values.span(extends);
         let Some(name) = base_name.known_str() else {
@@ -178,7 +179,8 @@ impl ProjectLoader<'_, '_> {
             return None;
         };
 
-        let Some(position) = self.models.get(model).and_then(|files| files.services.position(name)) else {
+        let Some(position) = self.extends_sources.get(source).and_then(|files| files.services.position(name))
+        else {
             let message = if looks_like_file_path(values.tree(), extends) {
                 format!("`extends: {name}` names a service, not a file; put `file` and `service` below it")
             } else {
@@ -188,7 +190,7 @@ impl ProjectLoader<'_, '_> {
             return None;
         };
 
-        let index = ServiceIndex { model, position };
+        let index = ServiceIndex { source, position };
         let base = self.indexed_service(index)?;
         if base.extends_state == ExtendsState::Resolving {
             self.problems.refuse(span, None, "this service extends itself, directly or through others");

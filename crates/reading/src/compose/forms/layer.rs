@@ -23,8 +23,7 @@ impl<'s> LoadedLayer<'s> {
         layers: &'s [FieldLayer],
         field: Field,
     ) -> Vec<LoadedLayer<'s>> {
-        let of_field =
-            layers.iter().filter(|layer| layer.field == field && layer.reset_layer_count.is_none());
+        let of_field = layers.iter().filter(|layer| layer.field == field && !layer.is_reset());
         of_field.map(|layer| LoadedLayer::new(loader, layer)).collect()
     }
 

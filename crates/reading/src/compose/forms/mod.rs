@@ -24,10 +24,7 @@ pub(super) fn check(loader: &mut ProjectLoader<'_, '_>, name: &str, service: &Ra
     check_extensions(loader, name, service);
 
     for (index, layer) in service.layers.iter().enumerate() {
-        if is_validated_by_reader(layer.field)
-            || layer.field == Field::Extension
-            || layer.reset_layer_count.is_some()
-        {
+        if is_validated_by_reader(layer.field) || layer.field == Field::Extension || layer.is_reset() {
             continue;
         }
 

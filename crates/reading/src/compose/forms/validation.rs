@@ -1,8 +1,10 @@
 //! Validates one layer of a field against the schema, allowing for what the field's other layers add or override.
+//!
+//! A *layer* is the value that one document, or one *base* service named in `extends`, gives to the field.
 
 use super::layer::LoadedLayer;
 use crate::compose::merged_files::RawService;
-use crate::compose::schema::{self, SchemaViolation};
+use crate::compose::schema::{self, OtherLayers, SchemaViolation};
 use crate::compose::values::InterpolatedFile;
 use crate::compose::{canonical, layers};
 use crate::hash::HashSet;
@@ -29,18 +31,13 @@ impl LayerValidator<'_> {
             return canonical::find_violation(values, field, node, overridden);
         }
 
-        let is_set_elsewhere = |path: &[&str], key: &str| self.is_set_by_other_layer(path, key);
-        let may_be_overridden = |path: &[&str], entry| self.may_be_overridden(path, entry);
-        let has_earlier_value = |path: &[&str]| self.earlier.iter().any(|layer| layer.has_value_at(path));
-        let violation = schema::check_service_field(
-            values,
-            field,
-            node,
-            &is_set_elsewhere,
-            &may_be_overridden,
-            overridden,
-            &has_earlier_value,
-        );
+        let other_layers = OtherLayers {
+            has_key: &|path, key| self.is_set_by_other_layer(path, key),
+            overrides_later: &|path, entry| self.may_be_overridden(path, entry),
+            overridden_items: overridden,
+            has_earlier_value: &|path| self.earlier.iter().any(|layer| layer.has_value_at(path)),
+        };
+        let violation = schema::check_service_field(values, field, node, other_layers);
         if violation.is_some() {
             return violation;
         }

@@ -9,6 +9,9 @@ use crate::compose::load::LoadedProject;
 use crate::hash::HashSet;
 use crate::sort::{self, StableSort as _};
 
+/// The index of the project that is preferred as a base.
+pub(super) const FIRST_PROJECT: usize = 0;
+
 /// A union-find structure over projects, which are identified by their index. Projects that claim the same thing are never joined.
 pub(super) struct ProjectGroups<'p> {
     projects: &'p [LoadedProject],
@@ -51,7 +54,8 @@ impl<'p> ProjectGroups<'p> {
         }
 
         let mut candidates = Vec::from_iter(items_by_provider);
-        candidates.order_by_key(|(provider, items)| (*provider != 0, Reverse(items.len()), *provider));
+        candidates
+            .order_by_key(|(provider, items)| (*provider != FIRST_PROJECT, Reverse(items.len()), *provider));
 
         let mut provided: HashSet<&UndeclaredItem> = HashSet::default();
         for (provider, items) in candidates {

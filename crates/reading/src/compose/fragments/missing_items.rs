@@ -28,7 +28,7 @@ impl ProjectFinder<'_> {
         self.skip_unused_overrides(&mut projects);
 
         let mut search = ItemSearch {
-            sources: self.store.sources,
+            sources: self.file_cache.sources,
             providers: locate_providers(&projects),
             includers: Includers::new(self.files),
         };

@@ -11,7 +11,7 @@ mod providers;
 pub(super) use groups::exclusive_claims;
 pub(super) use providers::{amends_services, is_fragment};
 
-use groups::ProjectGroups;
+use groups::{FIRST_PROJECT, ProjectGroups};
 use providers::ProviderIndex;
 
 use super::consistency::UndeclaredItem;
@@ -20,9 +20,6 @@ use super::load::LoadedProject;
 use super::options::ProjectSpec;
 use crate::by_name;
 use crate::source::{FileId, path};
-
-/// The index of the project that is preferred as a base.
-const FIRST_PROJECT: usize = 0;
 
 impl ProjectFinder<'_> {
     /// Joins the fragments among the `projects` of one folder with the projects that complete them.
@@ -109,7 +106,8 @@ impl ProjectFinder<'_> {
     ) -> LoadedProject {
         let files: Vec<FileId> =
             members.clone().flat_map(|member| member.project.files.iter().copied()).collect();
-        let folder = files.first().map_or("", |file| path::parent(self.store.sources.name(*file))).to_owned();
+        let folder =
+            files.first().map_or("", |file| path::parent(self.file_cache.sources.name(*file))).to_owned();
         let mut joined = self.load(&ProjectSpec { folder, files, ..ProjectSpec::default() });
 
         // It is only a guess that a file which amends services belongs on top of this base.

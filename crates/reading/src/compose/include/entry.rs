@@ -5,8 +5,8 @@
 
 use std::rc::Rc;
 
-use super::referenced_files::FileReference;
 use super::validation::validate_included_files;
+use crate::compose::file_reference::FileReference;
 use crate::compose::merged_files::MergedFiles;
 use crate::compose::problem::ComposeProblem;
 use crate::compose::project_loader::ProjectLoader;

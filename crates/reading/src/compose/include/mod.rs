@@ -7,8 +7,6 @@ mod identical_services;
 mod referenced_files;
 mod validation;
 
-pub(super) use referenced_files::FileReference;
-
 use super::merged_files::MergedFiles;
 use super::project_loader::ProjectLoader;
 use super::values::InterpolatedFile;

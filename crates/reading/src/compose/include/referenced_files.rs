@@ -1,27 +1,12 @@
 //! Resolves and opens the paths in `include` and `extends`.
 
+use crate::compose::file_reference::FileReference;
 use crate::compose::problem::ComposeProblem;
 use crate::compose::project_loader::ProjectLoader;
 use crate::compose::windows_paths;
 use crate::gap::{GapCause, InputGap};
 use crate::source::{FileId, ReadError, Span, path};
 use crate::text::Text;
-
-/// The way in which one compose file refers to another.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(in crate::compose) enum FileReference {
-    Include,
-    Extends,
-}
-
-impl FileReference {
-    fn key(self) -> &'static str {
-        match self {
-            FileReference::Include => "include",
-            FileReference::Extends => "extends",
-        }
-    }
-}
 
 impl ProjectLoader<'_, '_> {
     /// Opens the file whose path is `written` relative to `folder`, and records the reference. Reports a file that cannot be read.
@@ -50,7 +35,7 @@ impl ProjectLoader<'_, '_> {
         let path = self.resolve_referenced_path(folder, written)?;
         match self.file_cache.open(&path) {
             Ok(file) => {
-                self.referenced_files.push((file, reference == FileReference::Include));
+                self.referenced_files.push((file, reference));
                 return Some(file);
             }
             Err(ReadError::Missing) => {

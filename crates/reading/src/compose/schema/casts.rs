@@ -68,18 +68,18 @@ pub(super) fn type_after_cast(cursor: &SchemaCursor<'_>, node: NodeId) -> Result
 
 /// Returns the type to which the value at the cursor is cast. A late cast only applies to a value that is not overridden.
 fn cast_target(cursor: &SchemaCursor<'_>) -> Option<CastTarget> {
-    let (target, moment) = match (cursor.owner, cursor.path.as_slice()) {
+    let (target, time) = match (cursor.owner, cursor.path.as_slice()) {
         (_, []) => return None,
         // Unlike the driver options of a network, those of a secret are not converted to strings.
-        (SchemaOwner::Secret, ["driver_opts", _]) => (CastTarget::Word, CastTime::Late),
+        (SchemaOwner::Secret, ["driver_opts", _]) => (CastTarget::TextOrWhole, CastTime::Late),
         // The `extra_hosts` of a service are checked where they are read, but those of a hook are never read.
         (SchemaOwner::Hook, ["extra_hosts", LIST_ITEM]) => (CastTarget::Host, CastTime::Late),
         (_, [_, below_field @ ..]) => {
             let row = cursor.field_casts.iter().find(|row| row.applies_to(below_field))?;
-            (row.cast, row.moment)
+            (row.cast, row.time)
         }
     };
-    if moment == CastTime::AtOnce || cursor.is_final_value() { Some(target) } else { None }
+    if time == CastTime::AtOnce || cursor.is_final_value() { Some(target) } else { None }
 }
 
 fn integer_type(
@@ -94,7 +94,7 @@ fn integer_type(
         Some(CastTarget::Count | CastTarget::Weight) if cursor.is_final_value() && is_negative() => {
             Err(cursor.violation(node, "is negative"))
         }
-        Some(CastTarget::Limit | CastTarget::Whole | CastTarget::Word | CastTarget::Devices)
+        Some(CastTarget::Limit | CastTarget::Whole | CastTarget::TextOrWhole | CastTarget::Devices)
             if is_too_large() =>
         {
             Err(cursor.violation(node, "is too large"))
@@ -109,7 +109,11 @@ fn float_type(
     target: Option<CastTarget>,
 ) -> Result<JsonType, SchemaViolation> {
     if let Some(
-        CastTarget::Limit | CastTarget::Whole | CastTarget::Word | CastTarget::Text | CastTarget::Devices,
+        CastTarget::Limit
+        | CastTarget::Whole
+        | CastTarget::TextOrWhole
+        | CastTarget::Text
+        | CastTarget::Devices,
     ) = target
     {
         return Err(cursor.violation(node, "is not a whole number"));
@@ -161,7 +165,7 @@ fn cast_string(cursor: &SchemaCursor<'_>, text: &str, target: CastTarget) -> Res
         CastTarget::Mode => Err("not a file mode such as `0440`"),
         CastTarget::Bytes if size::parse_docker_size(text).is_some() => Ok(JsonType::String),
         CastTarget::Bytes => Err("not a size such as `512m`"),
-        CastTarget::Text | CastTarget::NotEmpty | CastTarget::Word => Ok(JsonType::String),
+        CastTarget::Text | CastTarget::NotEmpty | CastTarget::TextOrWhole => Ok(JsonType::String),
     }
 }
 

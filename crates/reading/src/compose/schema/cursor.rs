@@ -64,15 +64,15 @@ type HasKey<'v> = &'v dyn Fn(&[&str], &str) -> bool;
 type OverridesLater<'v> = &'v dyn Fn(&[&str], Option<NodeId>) -> bool;
 
 /// What the other layers contain: the values for the same field in other documents and in extended services.
-pub(super) struct OtherLayers<'v> {
+pub(in crate::compose) struct OtherLayers<'v> {
     /// Says whether a layer that is merged with this one before validation has a key in the mapping at a path.
-    pub(super) has_key: HasKey<'v>,
+    pub(in crate::compose) has_key: HasKey<'v>,
     /// Says whether a later layer overrides the value at a path, or the given item of the field's list.
-    pub(super) overrides_later: OverridesLater<'v>,
+    pub(in crate::compose) overrides_later: OverridesLater<'v>,
     /// The list items that are overridden, and so are not validated.
-    pub(super) overridden_items: Option<&'v HashSet<NodeId>>,
+    pub(in crate::compose) overridden_items: Option<&'v HashSet<NodeId>>,
     /// Says whether an earlier layer has a value at a path.
-    pub(super) has_earlier_value: &'v dyn Fn(&[&str]) -> bool,
+    pub(in crate::compose) has_earlier_value: &'v dyn Fn(&[&str]) -> bool,
 }
 
 impl<'v> OtherLayers<'v> {

@@ -13,31 +13,25 @@ mod table;
 mod validate;
 
 use super::values::InterpolatedFile;
-use crate::hash::HashSet;
 use crate::yaml::{NodeId, ScalarType};
-use cursor::{OtherLayers, SchemaCursor, SchemaOwner};
+use cursor::{SchemaCursor, SchemaOwner};
 use smallvec::SmallVec;
 use table::CastTime;
 
+pub(super) use cursor::OtherLayers;
 pub(super) use strings::{is_host_name, is_valid_name};
 
 /// An invalid node, and the message that says what is wrong with it.
 pub(super) type SchemaViolation = (NodeId, String);
 
 /// Returns the first violation in one layer of the service field `name`.
-///
-/// The last four parameters are the fields of [`OtherLayers`], which describes them.
 pub(super) fn check_service_field(
     values: &InterpolatedFile,
     name: &str,
     node: NodeId,
-    has_key: &dyn Fn(&[&str], &str) -> bool,
-    overrides_later: &dyn Fn(&[&str], Option<NodeId>) -> bool,
-    overridden_items: Option<&HashSet<NodeId>>,
-    has_earlier_value: &dyn Fn(&[&str]) -> bool,
+    other_layers: OtherLayers<'_>,
 ) -> Option<SchemaViolation> {
     let schema = table::service().property(name)?;
-    let other_layers = OtherLayers { has_key, overrides_later, overridden_items, has_earlier_value };
     let mut cursor = SchemaCursor::new(values, SchemaOwner::Service, other_layers, CastTime::Late);
     cursor.enter_key(name);
     validate::check_node(&mut cursor, schema, node).err()
@@ -51,7 +45,7 @@ pub(super) fn check_service_field_casts(
 ) -> Option<SchemaViolation> {
     let mut cursor = SchemaCursor::new(values, SchemaOwner::Service, OtherLayers::none(), CastTime::AtOnce);
     cursor.enter_key(name);
-    if cursor.field_casts.iter().all(|row| row.moment == CastTime::Late) {
+    if cursor.field_casts.iter().all(|row| row.time == CastTime::Late) {
         return None;
     }
     casts::check_all_below(&mut cursor, node).err()

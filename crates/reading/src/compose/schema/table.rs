@@ -1,9 +1,9 @@
-//! Compose's schema and its conversions of strings, as tables.
+//! Compose's schema and its *casts* (conversions of strings to other types), as tables, with the types and lookups for them.
 //!
 //! `schema.json` is compose-go's `schema/compose-spec.json` (v2.16.2, Apache-2.0) without its descriptions,
 //! written by `oracle/compose/regenerate`; `casts.tsv` is maintained by hand. `build.rs` turns both into rows,
 //! and fails on keywords or patterns that this module does not know. This file defines the types of the rows and
-//! includes the generated tables: `NODES`, `SCHEMAS`, `PROPERTIES`, `PATTERNS`, `DEFINITIONS`, `CASTS`, `WORDS` and `NAMES`.
+//! includes the generated tables: `NODES`, `SCHEMAS`, `PROPERTIES`, `PATTERNS`, `DEFINITIONS`, `CASTS`, `STRINGS` and `STRING_POOL`.
 
 use std::cmp::Ordering;
 
@@ -26,20 +26,20 @@ pub(super) struct SchemaNode {
     one_of: Rows,
     /// The `allOf` parts, in `SCHEMAS`.
     all_of: Rows,
-    /// The schemas of keys by name, in `PROPERTIES`, sorted by [`Word::compare`].
+    /// The schemas of keys by name, in `PROPERTIES`, sorted by [`PooledStr::compare`].
     properties: Rows,
     /// The schemas of keys by pattern, in `PATTERNS`.
     patterns: Rows,
     /// Whether keys that the schema does not mention are rejected.
-    pub(super) closed: bool,
-    /// The required keys, in `WORDS`.
+    pub(super) rejects_unknown_keys: bool,
+    /// The required keys, in `STRINGS`.
     required: Rows,
     /// The schema of a list's items.
     pub(super) items: Option<Schema>,
     /// Whether the items of a list must be distinct.
-    pub(super) unique: bool,
-    /// The values of `enum`, in `WORDS`.
-    words: Rows,
+    pub(super) needs_unique_items: bool,
+    /// The values of `enum`, in `STRINGS`.
+    enum_values: Rows,
     /// The pattern that a string must match.
     pub(super) pattern: Option<SchemaPattern>,
     /// The smallest allowed number; [`i64::MIN`] if there is no limit.
@@ -58,27 +58,30 @@ impl Rows {
     }
 }
 
-/// A substring of `NAMES`, as offset and length.
+/// A substring of `STRING_POOL`, such as the name of a key.
 #[derive(Debug, Clone, Copy)]
-struct Word(u16, u8);
+struct PooledStr {
+    offset: u16,
+    length: u8,
+}
 
-impl Word {
+impl PooledStr {
     fn text(self) -> &'static str {
-        let from = usize::from(self.0);
-        NAMES.get(from..from + usize::from(self.1)).unwrap_or_default()
+        let from = usize::from(self.offset);
+        STRING_POOL.get(from..from + usize::from(self.length)).unwrap_or_default()
     }
 
     /// Compares by length first, so that most comparisons need not look at the bytes.
     #[inline]
     fn compare(self, other: &str) -> Ordering {
-        usize::from(self.1).cmp(&other.len()).then_with(|| self.bytes().cmp(other.as_bytes()))
+        usize::from(self.length).cmp(&other.len()).then_with(|| self.bytes().cmp(other.as_bytes()))
     }
 
-    /// Like [`Word::text`], but skips the checks for character boundaries.
+    /// Like [`PooledStr::text`], but skips the checks for character boundaries.
     #[inline]
     fn bytes(self) -> &'static [u8] {
-        let from = usize::from(self.0);
-        NAMES.as_bytes().get(from..from + usize::from(self.1)).unwrap_or_default()
+        let from = usize::from(self.offset);
+        STRING_POOL.as_bytes().get(from..from + usize::from(self.length)).unwrap_or_default()
     }
 }
 
@@ -94,9 +97,9 @@ pub(super) fn definition(name: &str) -> Option<Schema> {
     find(&DEFINITIONS, name)
 }
 
-/// Looks up a name in a list that is sorted by [`Word::compare`].
-fn find(list: &[(Word, Schema)], name: &str) -> Option<Schema> {
-    let position = list.binary_search_by(|(word, _)| word.compare(name)).ok()?;
+/// Looks up a name in a list that is sorted by [`PooledStr::compare`].
+fn find(list: &[(PooledStr, Schema)], name: &str) -> Option<Schema> {
+    let position = list.binary_search_by(|(key, _)| key.compare(name)).ok()?;
     list.get(position).map(|(_, schema)| *schema)
 }
 
@@ -108,13 +111,13 @@ impl SchemaNode {
 
     /// Returns the required keys.
     pub(super) fn required(&self) -> impl Iterator<Item = &'static str> {
-        self.required.slice(&WORDS).iter().map(|word| word.text())
+        self.required.slice(&STRINGS).iter().map(|key| key.text())
     }
 
     /// Returns `true` if the schema has no `enum`, or lists `text` in it.
     pub(super) fn enum_allows(&self, text: &str) -> bool {
-        let words = self.words.slice(&WORDS);
-        words.is_empty() || words.iter().any(|word| word.bytes() == text.as_bytes())
+        let values = self.enum_values.slice(&STRINGS);
+        values.is_empty() || values.iter().any(|value| value.bytes() == text.as_bytes())
     }
 
     /// Returns `true` if `number` is within `minimum` and `maximum`.
@@ -129,7 +132,7 @@ impl SchemaNode {
     }
 
     pub(super) fn allows_any_text(&self) -> bool {
-        self.words.slice(&WORDS).is_empty() && self.pattern.is_none()
+        self.enum_values.slice(&STRINGS).is_empty() && self.pattern.is_none()
     }
 }
 
@@ -143,11 +146,11 @@ impl Schema {
             all_of: NONE,
             properties: NONE,
             patterns: NONE,
-            closed: false,
+            rejects_unknown_keys: false,
             required: NONE,
             items: None,
-            unique: false,
-            words: NONE,
+            needs_unique_items: false,
+            enum_values: NONE,
             pattern: None,
             minimum: i64::MIN,
             maximum: i64::MAX,
@@ -185,7 +188,7 @@ pub(super) enum JsonType {
     String,
     Object,
     Array,
-    /// A template, or a string with a hole.
+    /// A template, or a string with an unknown part.
     Unknown,
 }
 
@@ -282,7 +285,7 @@ pub(super) enum CastTarget {
     /// A non-empty string.
     NotEmpty,
     /// A string or a whole number.
-    Word,
+    TextOrWhole,
     /// A host with its address: `name=address` or `name:address`.
     Host,
 }
@@ -299,17 +302,17 @@ pub(super) enum CastTime {
 /// One kind of string that is converted: a row of `casts.tsv`.
 #[derive(Debug)]
 pub(super) struct CastRow {
-    field: Word,
-    /// The pattern for the path below the field, in `WORDS`.
-    below: Rows,
+    field: PooledStr,
+    /// The pattern for the path below the field, in `STRINGS`.
+    path_below_field: Rows,
     pub(super) cast: CastTarget,
-    pub(super) moment: CastTime,
+    pub(super) time: CastTime,
 }
 
 impl CastRow {
     /// Returns `true` if the row applies to a path, which is given without the name of its field.
     pub(super) fn applies_to(&self, below_field: &[&str]) -> bool {
-        let patterns = self.below.slice(&WORDS);
+        let patterns = self.path_below_field.slice(&STRINGS);
         patterns.len() == below_field.len()
             && patterns.iter().zip(below_field).all(|(pattern, step)| step_matches(pattern.text(), step))
     }
@@ -342,8 +345,9 @@ mod tests {
 
     #[test]
     fn tables_are_sorted() {
-        let is_sorted =
-            |words: &mut dyn Iterator<Item = Word>| words.is_sorted_by(|a, b| a.compare(b.text()).is_le());
+        let is_sorted = |strings: &mut dyn Iterator<Item = PooledStr>| {
+            strings.is_sorted_by(|a, b| a.compare(b.text()).is_le())
+        };
         assert!(is_sorted(&mut CASTS.iter().map(|c| c.field)));
         assert!(is_sorted(&mut DEFINITIONS.iter().map(|d| d.0)));
         assert!(NODES.iter().all(|n| is_sorted(&mut n.properties.slice(&PROPERTIES).iter().map(|p| p.0))));

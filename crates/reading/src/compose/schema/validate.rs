@@ -135,7 +135,7 @@ fn check_unknown_entry<'v>(
     key: &'v str,
     entry: &MappingEntry,
 ) -> Outcome {
-    if schema.node().closed {
+    if schema.node().rejects_unknown_keys {
         let path = cursor.display_path();
         let subject = if path.is_empty() { "this".to_owned() } else { format!("`{path}`") };
         return Err((entry.key, format!("{subject} has no `{key}`")));
@@ -170,7 +170,7 @@ fn resolve_legacy_key<'k>(cursor: &SchemaCursor<'_>, key: &'k str, entries: &[Ma
 fn check_sequence(cursor: &mut SchemaCursor<'_>, schema: Schema, node: NodeId) -> Outcome {
     let schema = schema.node();
     let items = cursor.values.tree().items(node);
-    let must_be_unique = items.len() > 1 && schema.unique && !cursor.is_deduplicated_list();
+    let must_be_unique = items.len() > 1 && schema.needs_unique_items && !cursor.is_deduplicated_list();
     let mut unique_items = must_be_unique.then(|| UniqueItems::new(items.len()));
     let is_whole_field = cursor.path.len() == 1;
 

@@ -1,6 +1,5 @@
 //! Reads the `command` and `entrypoint` of a service, each of which is a list of words or a string to be split.
 
-use super::fields::value_layers;
 use crate::compose::field::Field;
 use crate::compose::merged_files::RawService;
 use crate::compose::project_loader::ProjectLoader;
@@ -22,7 +21,7 @@ pub(super) fn read(
     field: Field,
 ) -> Option<CommandWords> {
     let mut command = None;
-    let mut remaining = value_layers(raw, field).peekable();
+    let mut remaining = raw.value_layers(field).peekable();
     while let Some(layer) = remaining.next() {
         let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         // The value of an extended service is ignored if the extending service has the field, too.

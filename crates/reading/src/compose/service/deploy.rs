@@ -1,6 +1,6 @@
 //! Reads the settings in a service's `deploy`, together with their top-level equivalents such as `scale` and `mem_limit`.
 
-use super::fields::{last_nested_scalar, last_scalar, value_layers};
+use super::fields::{last_nested_scalar, last_scalar};
 use crate::compose::field::Field;
 use crate::compose::merged_files::RawService;
 use crate::compose::project_loader::ProjectLoader;
@@ -14,7 +14,7 @@ const SWARM_ONLY_KEYS: [&str; 4] = ["endpoint_mode", "placement", "update_config
 pub(super) fn replicas(loader: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Text> {
     for field in [Field::Scale, Field::Deploy] {
         let mut replicas = None;
-        for layer in value_layers(raw, field) {
+        for layer in raw.value_layers(field) {
             let values = loader.interpolated_file(layer.value.file, layer.value.scope);
             let node = match field {
                 Field::Deploy => values.tree().get(layer.value.node, "replicas").map(|entry| entry.value),
@@ -47,7 +47,7 @@ pub(super) fn memory_limit(loader: &mut ProjectLoader<'_, '_>, raw: &RawService)
 
 /// Returns the span of one of the [`SWARM_ONLY_KEYS`], if the service has any.
 pub(super) fn swarm_only_key(loader: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Span> {
-    value_layers(raw, Field::Deploy).find_map(|layer| {
+    raw.value_layers(Field::Deploy).find_map(|layer| {
         let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         let entry = SWARM_ONLY_KEYS.iter().find_map(|key| values.tree().get(layer.value.node, key))?;
         Some(values.span(entry.key))

@@ -8,11 +8,6 @@ use crate::hash::{HashMap, HashSet};
 use crate::text::Text;
 use crate::yaml::{NodeId, ScalarType};
 
-/// Returns the layers that give `field` a value, without those that only remove an entry with `!reset`.
-pub(super) fn value_layers(raw: &RawService, field: Field) -> impl Iterator<Item = &FieldLayer> {
-    raw.layers_of(field).filter(|layer| layer.reset_layer_count.is_none())
-}
-
 /// Returns the last value of a string field such as `image`. Null keeps the earlier value.
 ///
 /// A value of another type is reported, and becomes a hole.
@@ -23,7 +18,7 @@ pub(super) fn last_string(
     field: Field,
 ) -> Option<Text> {
     let mut result = None;
-    for layer in value_layers(raw, field) {
+    for layer in raw.value_layers(field) {
         let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         let node = layer.value.node;
         // The extending service overrides any scalar of its base, whatever its type.
@@ -69,7 +64,7 @@ pub(super) fn merged_strings(
     let mut strings: Vec<Text> = Vec::new();
     let mut position_by_key: HashMap<String, usize> = HashMap::default();
     let mut layers_read = 0;
-    for layer in value_layers(raw, field) {
+    for layer in raw.value_layers(field) {
         let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         if lists::should_skip_list_layer(loader, &values, raw, layer, service_name, layers_read) {
             continue;
@@ -116,7 +111,7 @@ pub(super) fn last_nested_scalar(
     keys: &[&str],
 ) -> Option<Text> {
     let mut result = None;
-    for layer in value_layers(raw, field) {
+    for layer in raw.value_layers(field) {
         let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         let child = |parent: NodeId, key: &&str| values.tree().get(parent, key).map(|entry| entry.value);
         let node = keys.iter().try_fold(layer.value.node, child);

@@ -1,6 +1,6 @@
 //! Reads the `healthcheck` of a service.
 
-use super::fields::{last_nested_scalar, value_layers};
+use super::fields::last_nested_scalar;
 use crate::compose::field::Field;
 use crate::compose::merged_files::RawService;
 use crate::compose::project::HealthLimits;
@@ -16,7 +16,7 @@ const NO_TEST: &str = "NONE";
 /// Returns the last `healthcheck.test`, unless it is `NONE` or any layer sets `disable`.
 pub(super) fn test_command(loader: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<CommandWords> {
     let mut command = None;
-    for layer in value_layers(raw, Field::Healthcheck) {
+    for layer in raw.value_layers(Field::Healthcheck) {
         let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         if sets_disable(&values, layer.value.node) {
             return None;
@@ -50,7 +50,7 @@ pub(super) fn limits(loader: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Op
 
 /// Returns `true` if any layer has `disable: true` or `test: NONE`.
 pub(super) fn is_disabled(loader: &mut ProjectLoader<'_, '_>, raw: &RawService) -> bool {
-    value_layers(raw, Field::Healthcheck).any(|layer| {
+    raw.value_layers(Field::Healthcheck).any(|layer| {
         let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         sets_disable(&values, layer.value.node) || has_no_test_marker(&values, layer.value.node)
     })

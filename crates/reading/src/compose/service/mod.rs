@@ -8,13 +8,15 @@ mod deploy;
 mod fields;
 mod health;
 
+use super::environment::MergedEnvironment;
 use super::field::Field;
 use super::merged_files::{MergedFiles, RawService};
 use super::mount_syntax::ParsedMount;
+use super::ports::MergedPorts;
 use super::project::{ComposeService, NetworkAttachment};
 use super::project_loader::{MergeStage, ProjectLoader};
 use super::{build, clashes, environment, forms, mounts, network, ports, references, service_env_files};
-use crate::container::{ContainerSwitches, Mount, OtherOption, Variable};
+use crate::container::{ContainerSwitches, Mount};
 use crate::gap::{GapCause, InputGap};
 use crate::source::Span;
 use crate::text::Text;
@@ -122,12 +124,14 @@ fn read_fields(
     let mut resources = UsedResources::default();
     let profiles = fields::merged_strings(loader, name, raw, Field::Profiles);
     let environment = read_environment(loader, name, raw, &profiles);
-    let (mut ports, ports_incomplete, ports_key) = ports::read(loader, name, raw);
+    let MergedPorts { mut ports, is_incomplete: ports_incomplete, key_span: ports_key } =
+        ports::read(loader, name, raw);
     let mut mounts = read_mounts(loader, merged, name, raw, &mut resources);
 
     let network_mode = fields::last_string(loader, name, raw, Field::NetworkMode);
     let (mut networks, network_names) = network::read_network_attachments(loader, name, raw);
     resources.networks = network_names;
+    // Compose attaches such a service to the network `default` (`loader/normalize.go`).
     if networks.is_empty() && network_mode.is_none() && !raw.has_field(Field::Provider) {
         networks = vec![NetworkAttachment { name: "default".to_owned(), aliases: Vec::new(), address: None }];
     }
@@ -176,25 +180,18 @@ fn read_fields(
     (service, resources)
 }
 
-struct Environment {
-    variables: Vec<Variable>,
-    /// Why `variables` may be incomplete.
-    gap: Option<InputGap>,
-    env_files: Vec<OtherOption>,
-}
-
 /// Reads `environment` and `env_file`, and checks the label files and the files of hooks.
 fn read_environment(
     loader: &mut ProjectLoader<'_, '_>,
     name: &str,
     raw: &RawService,
     profiles: &[Text],
-) -> Environment {
+) -> MergedEnvironment {
     // A disabled service does not need its env files (`types/project.go`, `WithServicesEnvironmentResolved`).
     let needs_files = loader.is_enabled(profiles) && !loader.is_partly_merged();
-    let (variables, mut gap, env_files) = environment::read(loader, name, raw, needs_files);
+    let mut environment = environment::read(loader, name, raw, needs_files);
     if let Some(span) = raw.unread_base {
-        gap.get_or_insert(InputGap::new(
+        environment.gap.get_or_insert(InputGap::new(
             span,
             GapCause::Elsewhere,
             "the service that it extends was not read",
@@ -204,7 +201,7 @@ fn read_environment(
         service_env_files::check_label_files(loader, raw);
         service_env_files::check_hook_files(loader, raw);
     }
-    Environment { variables, gap, env_files }
+    environment
 }
 
 /// Reads the mounts, and adds the volumes and configs that they name to `resources`.

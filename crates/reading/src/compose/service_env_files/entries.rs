@@ -2,7 +2,7 @@
 
 use crate::compose::field::Field;
 use crate::compose::merged_files::{FieldLayer, RawService};
-use crate::compose::project_loader::ProjectLoader;
+use crate::compose::project_loader::{MAIN_SCOPE, ProjectLoader};
 use crate::compose::values::InterpolatedFile;
 use crate::compose::{canonical, layers, scalar};
 use crate::container::{OtherOption, env_file_option};
@@ -54,7 +54,7 @@ pub(in crate::compose) fn merged_env_files(
 ) -> Vec<ServiceEnvFile> {
     let mut list = EnvFileList::default();
     let mut layers_read = 0;
-    for layer in service.layers_of(Field::EnvFile).filter(|layer| layer.reset_layer_count.is_none()) {
+    for layer in service.value_layers(Field::EnvFile) {
         let values = loader.interpolated_file(layer.value.file, layer.value.scope);
         let node = layer.value.node;
         if values.is_null(node) {
@@ -91,8 +91,8 @@ pub(in crate::compose) fn merged_env_files(
 
 /// Returns `true` if Compose joins the paths of a layer to their folder before merging it (`paths/resolve.go`).
 fn has_resolved_paths(service: &RawService, layer: &FieldLayer) -> bool {
-    let is_in_project_scope = layer.value.scope == super::PROJECT_SCOPE;
-    !is_in_project_scope || (layer.is_base && !layers::is_merged_in_short_form(service, layer))
+    let is_in_main_scope = layer.value.scope == MAIN_SCOPE;
+    !is_in_main_scope || (layer.is_base && !layers::is_merged_in_short_form(service, layer))
 }
 
 /// Parses one item of `env_file`, and reports it if it has no path. A path below `$PWD` is resolved if that file exists.

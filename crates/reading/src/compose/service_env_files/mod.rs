@@ -2,10 +2,11 @@
 
 mod entries;
 
+use super::file_cache::EnvFileFormat;
 use super::merged_files::RawService;
 use super::options::ProjectView;
 use super::problem::ComposeProblem;
-use super::project_loader::ProjectLoader;
+use super::project_loader::{MAIN_SCOPE, ProjectLoader};
 use super::values::InterpolatedFile;
 use super::variable_table::VariableTable;
 use super::variables::ComposeVariables;
@@ -19,9 +20,6 @@ use crate::text::Text;
 use crate::yaml::NodeId;
 
 pub(super) use entries::{ServiceEnvFile, merged_env_files};
-
-/// The index of the project's own scope, as opposed to that of an included or extended file.
-const PROJECT_SCOPE: u32 = 0;
 
 /// The keys with which a service names files of variables.
 #[derive(Clone, Copy)]
@@ -64,9 +62,9 @@ pub(super) fn apply_env_file(
         entry.folder = String::new();
     }
     let Some(file) = open_env_file(loader, &entry, span, gap) else { return };
-    let Some(is_raw) = is_raw_format(loader, &entry, gap) else { return };
+    let Some(format) = read_format(loader, &entry, gap) else { return };
 
-    let dotenv = loader.file_cache.dotenv(file.id, is_raw);
+    let dotenv = loader.file_cache.dotenv(file.id, format);
     loader.problems.add_dotenv(&dotenv);
     if dotenv.is_refused() && loader.view == ProjectView::Rules {
         let why = format!("env file {} could only be read in part", file.path);
@@ -74,12 +72,12 @@ pub(super) fn apply_env_file(
     }
 
     // A variable is looked up in the project, then in `environment`, then in this file, and last in earlier env files.
-    let scope = loader.scope(PROJECT_SCOPE);
+    let scope = loader.scope(MAIN_SCOPE);
     let before_file = |name: &str| match scope.variables.lookup(name) {
-        VariableValue::Unset => lookup(inline, name),
+        VariableValue::Unset => value_in(inline, name),
         value => value,
     };
-    let after_file = |name: &str| lookup(from_files, name);
+    let after_file = |name: &str| value_in(from_files, name);
     let (resolved, limit_gap) =
         dotenv::resolve_within_limit(&dotenv, &before_file, &after_file, loader.view.unset_replacement());
     loader.problems.add_gap(limit_gap);
@@ -98,7 +96,7 @@ pub(super) fn apply_env_file(
     }
 }
 
-fn lookup<'t>(table: &'t VariableTable, name: &str) -> VariableValue<'t> {
+fn value_in<'t>(table: &'t VariableTable, name: &str) -> VariableValue<'t> {
     table
         .get(name)
         .and_then(|variable| variable.value.as_ref())
@@ -136,11 +134,12 @@ fn open_env_file(
         *gap = Some(unknown_name);
         return None;
     };
+    // `/dev/null` is always empty, and so sets no variables.
     if written == "/dev/null" {
         return None;
     }
 
-    let (path, opened) = open(loader, &entry.folder, &entry.path);
+    let (path, opened) = resolve_and_open(loader, &entry.folder, &entry.path);
     match opened {
         Ok(id) => {
             loader.file_cache.record_use(id, FileKey::EnvFile.noun());
@@ -154,17 +153,19 @@ fn open_env_file(
     }
 }
 
-/// Returns whether the lines of an env file are taken literally.
+/// Returns the format in which the file of `entry` is parsed.
 ///
 /// Returns `None` if the `format` is invalid, which is reported, or unknown, which sets `gap`.
-fn is_raw_format(
+fn read_format(
     loader: &mut ProjectLoader<'_, '_>,
     entry: &ServiceEnvFile,
     gap: &mut Option<InputGap>,
-) -> Option<bool> {
-    let Some(format) = &entry.format else { return Some(loader.has_raw_env_files) };
+) -> Option<EnvFileFormat> {
+    let Some(format) = &entry.format else {
+        return Some(if loader.has_raw_env_files { EnvFileFormat::Raw } else { EnvFileFormat::Dotenv });
+    };
     match format.known_str() {
-        Some("raw") => Some(true),
+        Some("raw") => Some(EnvFileFormat::Raw),
         Some(invalid) => {
             loader.problems.refuse(
                 format.span(),
@@ -221,7 +222,7 @@ fn read_label_files(
         if written.known_str().is_none() {
             continue;
         }
-        let (path, opened) = open(loader, &values.scope.folder, &written);
+        let (path, opened) = resolve_and_open(loader, &values.scope.folder, &written);
         let id = match opened {
             Ok(id) => id,
             Err(reason) => {
@@ -231,7 +232,7 @@ fn read_label_files(
         };
 
         loader.file_cache.record_use(id, FileKey::LabelFile.noun());
-        let dotenv = loader.file_cache.dotenv(id, false);
+        let dotenv = loader.file_cache.dotenv(id, EnvFileFormat::Dotenv);
         loader.problems.add_dotenv(&dotenv);
         let resolved = dotenv::resolve(
             &dotenv,
@@ -239,7 +240,7 @@ fn read_label_files(
             &|_| VariableValue::Unset,
             loader.view.unset_replacement(),
         );
-        let has_env_file = loader.scope(PROJECT_SCOPE).variables.has_env_file;
+        let has_env_file = loader.scope(MAIN_SCOPE).variables.has_env_file;
         loader.problems.add_interpolation(&resolved.problems, &path, None, has_env_file);
 
         for (name, value) in resolved.variables {
@@ -251,7 +252,7 @@ fn read_label_files(
 }
 
 /// Resolves the path in `text` against `folder`, and returns it with the result of opening the file.
-fn open(
+fn resolve_and_open(
     loader: &mut ProjectLoader<'_, '_>,
     folder: &str,
     text: &Text,

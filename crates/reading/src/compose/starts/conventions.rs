@@ -26,7 +26,7 @@ pub(super) fn collect(
         unset.extend(stacks.iter().flat_map(|stack| unset_variables(&stack.project)).cloned());
     }
     let env_files = finder
-        .store
+        .file_cache
         .file_uses
         .iter()
         .filter(|(_, usage)| *usage == "env file")
@@ -34,7 +34,7 @@ pub(super) fn collect(
         .collect();
     commands::find_start_conventions(
         finder.files,
-        finder.store.sources,
+        finder.file_cache.sources,
         &knowledge.commands,
         &unset,
         &env_files,

@@ -1,6 +1,7 @@
 //! Replaces the stacks of compose files with one project for each way to start them.
 //!
-//! See the parent module for the terms *start*, *stack* and *family*.
+//! A *start* is one way to run a project: the files, env files and variables of a `docker compose up`.
+//! A *stack* is a project of files that complete each other, and a *family* is a set of stacks that commands or overlays connect.
 
 use super::families::{self, FileFamily};
 use super::merge::MergedStarts;
@@ -31,7 +32,7 @@ impl ProjectFinder<'_> {
         knowledge: &StartKnowledge,
     ) -> Vec<LoadedProject> {
         let conventions = conventions::collect(self, &stacks, knowledge);
-        let has_overlays = stacks.iter().any(|stack| may_have_overlay(stack, self.store.sources));
+        let has_overlays = stacks.iter().any(|stack| may_have_overlay(stack, self.file_cache.sources));
         let mut projects = stacks;
 
         if has_overlays || !conventions.commands.is_empty() {
@@ -73,12 +74,12 @@ fn expand_family(
     knowledge: &StartKnowledge,
     budget: &Budget,
 ) -> Vec<LoadedProject> {
-    swarm::unify_env_handling(&mut family, finder.store.sources);
+    swarm::unify_env_handling(&mut family, finder.file_cache.sources);
 
     // Usually there is one stack that is started as it is, so nothing has to be read again.
     if let [only] = family.stacks.as_mut_slice()
-        && !has_optional_overlays(&only.loaded, finder.store.sources)
-        && family.commands.iter().all(|start| starts_unchanged(start, &only.loaded.project))
+        && !has_optional_overlays(&only.loaded, finder.file_cache.sources)
+        && family.commands.iter().all(|start| is_start_without_changes(start, &only.loaded.project))
     {
         only.loaded.starts.all.append(&mut family.commands);
         return family.into_projects();
@@ -107,7 +108,7 @@ fn has_optional_overlays(stack: &LoadedProject, sources: &Sources) -> bool {
 }
 
 /// Returns `true` if `start` has the files and the folder of `project`, and no options that change its values.
-fn starts_unchanged(start: &ComposeStart, project: &ComposeProject) -> bool {
+fn is_start_without_changes(start: &ComposeStart, project: &ComposeProject) -> bool {
     start.files == project.files
         && start.folder == project.folder
         && !start.has_env_files_or_variables()
@@ -178,7 +179,7 @@ fn load_projects(
     }
 
     for file in single_files.keys() {
-        finder.store.drop_tree(*file);
+        finder.file_cache.drop_tree(*file);
     }
     projects
 }
@@ -207,6 +208,7 @@ fn restore_stack_order(group: &mut MergedStarts, family: &FileFamily) {
     }
 }
 
+/// Returns `true` if the lists have the same files in a different order.
 fn is_reordered(first: &[FileId], second: &[FileId]) -> bool {
     first.len() == second.len() && first != second && distinct(first) == distinct(second)
 }

@@ -64,7 +64,7 @@ pub(super) fn group(
     let commands = assign_commands(finder, &stacks, conventions, &mut related);
 
     let mut overlays_by_base: HashMap<usize, Vec<FileId>> = HashMap::default();
-    for link in loose_overlays::find(&stacks, finder.store.sources, knowledge) {
+    for link in loose_overlays::find(&stacks, finder.file_cache.sources, knowledge) {
         related.join(link.overlay, link.base);
         let overlay_files = stacks.get(link.overlay).into_iter().flat_map(|stack| &stack.project.files);
         overlays_by_base.entry(link.base).or_default().extend(overlay_files);

@@ -1,4 +1,7 @@
 //! Guesses the starts of one stack that no command shows: those with overlays that no command names, and that of the base file alone.
+//!
+//! A *start* is one way to run a project: the files, env files and variables of a `docker compose up`.
+//! A *stack* is a project of files that complete each other, and a *family* is a set of stacks that commands or overlays connect.
 
 use super::alternatives::ComposeOverlays;
 use super::families::FileFamily;

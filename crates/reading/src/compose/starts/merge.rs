@@ -1,6 +1,8 @@
 //! Merges starts that give the Kafka nodes the same files and values into one project, which has the other services of all of them.
 //!
 //! Overlays that commands start separately are only merged if they merely add services.
+//!
+//! A *start* is one way to run a project: the files, env files and variables of a `docker compose up`.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -88,8 +90,8 @@ impl MergedStarts {
     /// Returns `true` if one project, read with the values of this group, can represent `other` as well.
     fn is_compatible_with(&self, other: &MergedStarts, single_files: &SingleFiles) -> bool {
         let (ours, theirs) = (&self.combined, &other.combined);
-        if !agree(&self.outline.nodes, &other.outline.nodes)
-            || !agree(&self.outline.size_limits, &other.outline.size_limits)
+        if !agree_on_shared_keys(&self.outline.nodes, &other.outline.nodes)
+            || !agree_on_shared_keys(&self.outline.size_limits, &other.outline.size_limits)
         {
             return false;
         }
@@ -111,7 +113,9 @@ impl MergedStarts {
             return false;
         }
         let must_agree_on_clients = are_both_proved || self.is_assumed() || other.is_assumed();
-        if must_agree_on_clients && !agree(&self.outline.client_variables, &other.outline.client_variables) {
+        if must_agree_on_clients
+            && !agree_on_shared_keys(&self.outline.client_variables, &other.outline.client_variables)
+        {
             return false;
         }
 
@@ -121,6 +125,7 @@ impl MergedStarts {
         {
             return false;
         }
+        // Two files that define the same service, container name or host port cannot be in one project.
         only_theirs.iter().all(|new| only_ours.iter().all(|old| old.claims.is_disjoint(&new.claims)))
     }
 
@@ -155,7 +160,7 @@ fn are_alternatives(ours: &[&SingleComposeFile], theirs: &[&SingleComposeFile]) 
 }
 
 /// Returns `true` if the maps have equal values for all keys that they share.
-fn agree<K: Ord>(ours: &BTreeMap<K, String>, theirs: &BTreeMap<K, String>) -> bool {
+fn agree_on_shared_keys<K: Ord>(ours: &BTreeMap<K, String>, theirs: &BTreeMap<K, String>) -> bool {
     theirs.iter().all(|(key, value)| ours.get(key).is_none_or(|our_value| our_value == value))
 }
 

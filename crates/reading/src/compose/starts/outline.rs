@@ -1,4 +1,6 @@
 //! Summarises what a start gives its Kafka nodes and clients, in a form that can be compared with other starts.
+//!
+//! A *start* is one way to run a project: the files, env files and variables of a `docker compose up`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -187,17 +189,10 @@ fn serialise_node(project: &ComposeProject, node: &ComposeService) -> String {
 /// Returns the values that define a node's container, apart from its variables and mounts.
 fn container_texts(node: &ComposeService) -> Vec<&Text> {
     let ComposeService {
-        image,
-        hostname,
-        container_name,
-        network_mode,
-        replicas,
-        user,
-        memory_limit: memory,
-        ..
+        image, hostname, container_name, network_mode, replicas, user, memory_limit, ..
     } = node;
     let mut texts = Vec::from_iter(
-        [image, hostname, container_name, network_mode, replicas, user, memory].into_iter().flatten(),
+        [image, hostname, container_name, network_mode, replicas, user, memory_limit].into_iter().flatten(),
     );
     texts.extend(node.command_words().chain(&node.profiles).chain(node.ports.iter().map(|port| &port.text)));
     texts.extend(node.networks.iter().flat_map(|network| network.aliases.iter().chain(&network.address)));

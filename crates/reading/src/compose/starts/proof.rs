@@ -1,6 +1,9 @@
 //! Decides how much each `docker compose` command proves about how the Kafka nodes are started.
 //!
 //! A command shows that a start exists, but not that it is the only one, nor that all of its files were seen.
+//!
+//! A *start* is one way to run a project: the files, env files and variables of a `docker compose up`.
+//! A *stack* is a project of files that complete each other, and a *family* is a set of stacks that commands or overlays connect.
 
 use super::single_file::{SingleComposeFile, SingleFiles};
 use super::{ComposeStart, CreatedContainers, StartEvidence};

@@ -1,4 +1,7 @@
 //! Removes the starts that would give false or repeated findings, because nobody runs them as they were understood.
+//!
+//! A *start* is one way to run a project: the files, env files and variables of a `docker compose up`.
+//! A *stack* is a project of files that complete each other, and a *family* is a set of stacks that commands or overlays connect.
 
 use super::families::FileFamily;
 use super::merge::MergedStarts;

@@ -1,4 +1,9 @@
 //! Lists the ways to start one family of compose files: first from its commands, then by guessing for the files that no command names.
+//!
+//! A *start* is one way to run a project: the files, env files and variables of a `docker compose up`.
+//! A *stack* is a project of files that complete each other, and a *family* is a set of stacks that commands or overlays connect.
+
+use std::cmp::Reverse;
 
 use super::alternatives::ComposeOverlays;
 use super::families::{FamilyStack, FileFamily};
@@ -26,7 +31,7 @@ pub(super) fn find_starts(
     family: &FileFamily,
     single_files: &SingleFiles,
 ) -> Vec<MergedStarts> {
-    Search {
+    StartSearch {
         finder,
         knowledge,
         budget,
@@ -58,7 +63,8 @@ impl StartInputs {
     }
 }
 
-struct Search<'s, 'f> {
+/// Collects the starts of one family, and reads a project for each distinct set of inputs.
+struct StartSearch<'s, 'f> {
     finder: &'s mut ProjectFinder<'f>,
     knowledge: &'s StartKnowledge,
     budget: &'s Budget,
@@ -70,7 +76,7 @@ struct Search<'s, 'f> {
     index_by_inputs: HashMap<StartInputs, usize>,
 }
 
-impl Search<'_, '_> {
+impl StartSearch<'_, '_> {
     fn run(mut self) -> Vec<MergedStarts> {
         self.add_commands();
         prune::drop_partly_understood(&mut self.groups, self.family);
@@ -111,7 +117,7 @@ impl Search<'_, '_> {
             return;
         }
         let bytes: usize =
-            start.files.iter().map(|file| self.finder.store.sources.file(*file).bytes().len()).sum();
+            start.files.iter().map(|file| self.finder.file_cache.sources.file(*file).bytes().len()).sum();
         // The first group is free, because it costs no more than any other project.
         if !self.groups.is_empty() && !self.budget.spend_bytes(bytes * MEMORY_PER_BYTE) {
             return;
@@ -169,9 +175,7 @@ impl Search<'_, '_> {
         if !self.finder.options.run.is_compared {
             proof::drop_bases_in_prose(&mut starts);
         }
-        starts.order_by_key(|start| {
-            (start.evidence == StartEvidence::Mentioned, usize::MAX - start.files.len())
-        });
+        starts.order_by_key(|start| (start.evidence == StartEvidence::Mentioned, Reverse(start.files.len())));
         starts
     }
 
@@ -250,7 +254,7 @@ impl Search<'_, '_> {
             let mut start = ComposeStart::from_project(&stack.project, StartEvidence::Stacked);
             start.files.retain(|file| !used.contains(file));
             if let Some(first) = start.files.first() {
-                start.folder = path::parent(self.finder.store.sources.name(*first)).to_owned();
+                start.folder = path::parent(self.finder.file_cache.sources.name(*first)).to_owned();
                 self.add(start);
             }
         }

@@ -1,4 +1,6 @@
 //! Reads each compose file of a family on its own, and summarises what it contributes to a project.
+//!
+//! A *stack* is a project of files that complete each other, and a *family* is a set of stacks that commands or overlays connect.
 
 use super::families::FileFamily;
 use super::outline::{ServiceSettingKey, mount_source, variable_key, variable_value};
@@ -29,12 +31,12 @@ pub(super) fn read_all(
     let stack_files = family.projects().flat_map(|stack| &stack.project.files);
     let command_files = family.commands.iter().flat_map(|start| &start.files);
     let files = distinct(stack_files.chain(command_files).copied());
-    let folders = files.iter().map(|file| path::parent(finder.store.sources.name(*file)));
+    let folders = files.iter().map(|file| path::parent(finder.file_cache.sources.name(*file)));
     let common_folder = folders.reduce(path::common_folder).unwrap_or_default().to_owned();
 
     let mut single_files = SingleFiles::default();
     for file in files {
-        let full_path = finder.store.sources.name(file).to_owned();
+        let full_path = finder.file_cache.sources.name(file).to_owned();
         let spec = ProjectSpec {
             folder: path::parent(&full_path).to_owned(),
             files: vec![file],

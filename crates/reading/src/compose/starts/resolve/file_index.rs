@@ -93,6 +93,8 @@ impl<'f> ComposeFileIndex<'f> {
     }
 
     /// Returns the `candidates` that match `pattern`, from the first of the command's possible folders that has any.
+    ///
+    /// The variable never stands for several folders, for a file that the command already names, or for a default override file.
     fn find_matches(
         &self,
         command: &ComposeCommand,

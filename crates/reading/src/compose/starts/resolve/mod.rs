@@ -1,4 +1,6 @@
 //! Turns a `docker compose` command, as it is written, into starts whose files exist in the repository.
+//!
+//! A *start* is one way to run a project: the files, env files and variables of a `docker compose up`.
 
 mod file_index;
 mod variables;
@@ -24,7 +26,7 @@ pub(super) struct CommandFileResolver<'r, 'f> {
     /// The start that a command without `-f` gets in each folder whose `.env` sets `COMPOSE_FILE`.
     dotenv_starts: HashMap<String, ComposeStart>,
     /// The folders below which a command without `-f` may get its files from another script, as through `COMPOSE_FILE`.
-    folders_with_chooser: HashSet<String>,
+    folders_with_file_selection: HashSet<String>,
 }
 
 impl<'r, 'f> CommandFileResolver<'r, 'f> {
@@ -33,7 +35,7 @@ impl<'r, 'f> CommandFileResolver<'r, 'f> {
         stacks: &[LoadedProject],
         conventions: &StartConventions,
     ) -> CommandFileResolver<'r, 'f> {
-        let index = ComposeFileIndex::new(finder.files, finder.store.sources, stacks);
+        let index = ComposeFileIndex::new(finder.files, finder.file_cache.sources, stacks);
         let mut dotenv_starts = HashMap::default();
         for start in stacks.iter().flat_map(|stack| &stack.starts.all) {
             if let Some(working_directory) = &start.working_directory {
@@ -42,7 +44,7 @@ impl<'r, 'f> CommandFileResolver<'r, 'f> {
         }
         CommandFileResolver {
             variables: StartVariableFilter::new(&conventions.commands),
-            folders_with_chooser: index
+            folders_with_file_selection: index
                 .nearest_folders_with_compose_files(&conventions.files_selecting_compose_files),
             finder,
             index,
@@ -105,15 +107,16 @@ impl<'r, 'f> CommandFileResolver<'r, 'f> {
 
     /// Returns `true` if the command names no files, and something that was not read may choose them.
     fn may_lack_files(&mut self, command: &ComposeCommand, start: &ComposeStart) -> bool {
-        let is_below_chooser =
-            path::upwards(&start.folder).chain([""]).any(|folder| self.folders_with_chooser.contains(folder));
+        let may_have_file_selection = path::upwards(&start.folder)
+            .chain([""])
+            .any(|folder| self.folders_with_file_selection.contains(folder));
         // A `COMPOSE_FILE` in the command's own env file settles what another file might have chosen.
-        let is_chosen_elsewhere =
-            is_below_chooser && self.files_listed_in_env_files(&start.folder, &start.env_files).is_none();
+        let is_selected_elsewhere = may_have_file_selection
+            && self.files_listed_in_env_files(&start.folder, &start.env_files).is_none();
 
         command.files.is_empty()
             && start.working_directory.is_none()
-            && (command.has_unread_source || is_chosen_elsewhere || start.missing_env_file().is_some())
+            && (command.has_unread_source || is_selected_elsewhere || start.missing_env_file().is_some())
     }
 
     /// Returns `true` for a parsed `docker stack deploy` whose project directory has a `.env` that nothing loads.
@@ -164,6 +167,7 @@ impl<'r, 'f> CommandFileResolver<'r, 'f> {
     ) -> Option<ComposeStart> {
         let start = self.start_with_env_files(command, working_directory);
         let folder = path::join(working_directory, command.project_directory.as_deref().unwrap_or_default());
+        // Without `--env-file`, Compose reads the folder's `.env`, whose `COMPOSE_FILE` then names the files.
         if start.env_files.is_empty()
             && let Some(dotenv_start) = self.dotenv_starts.get(&folder)
         {
@@ -239,7 +243,7 @@ impl<'r, 'f> CommandFileResolver<'r, 'f> {
     }
 
     fn sources(&self) -> &Sources {
-        self.finder.store.sources
+        self.finder.file_cache.sources
     }
 }
 

@@ -57,7 +57,7 @@ impl StartVariableFilter {
         variables.retain(|(name, value)| {
             let is_for_stage =
                 command.evidence == StartEvidence::Command && by_name::is_stage(value.as_str());
-            is_for_stage || !self.hides_env_files(name.as_str(), start, finder.store.sources, index)
+            is_for_stage || !self.hides_env_files(name.as_str(), start, finder.file_cache.sources, index)
         });
         variables
     }
@@ -91,18 +91,21 @@ impl StartVariableFilter {
 /// Returns `true` if the files of `start` mention the variable, unless it configures Compose itself or the user has set it.
 pub(super) fn affects_start(name: &str, start: &ComposeStart, finder: &ProjectFinder<'_>) -> bool {
     !name.starts_with("COMPOSE_")
-        && start.files.iter().any(|file| contains_identifier(finder.store.sources.file(*file).bytes(), name))
+        && start
+            .files
+            .iter()
+            .any(|file| contains_identifier(finder.file_cache.sources.file(*file).bytes(), name))
         && finder.options.env.iter().all(|(set_by_user, _)| set_by_user != name)
 }
 
 /// Opens the file of an assignment, and returns its name and its value with their spans.
 fn locate_assignment(assignment: &PlainAssignment, finder: &mut ProjectFinder<'_>) -> Option<(Text, Text)> {
     let PlainAssignment { name, value, .. } = assignment;
-    let file = finder.store.open(&assignment.file).ok()?;
+    let file = finder.file_cache.open(&assignment.file).ok()?;
     let [name_range, value_range] = match &assignment.name_and_value_ranges {
         Some(ranges) => ranges.clone(),
         None => {
-            let bytes = finder.store.sources.file(file).bytes();
+            let bytes = finder.file_cache.sources.file(file).bytes();
             let start = memchr::memmem::find(bytes, format!("{name}={value}").as_bytes())?;
             let equals_sign = start + name.len();
             [start..equals_sign, equals_sign + 1..equals_sign + 1 + value.len()]

@@ -25,8 +25,8 @@ impl ComposeStart {
         let projects = ComposeProjects {
             projects: vec![project],
             skipped: Vec::new(),
-            used: finder.store.file_uses,
-            comments: finder.store.comments,
+            used: finder.file_cache.file_uses,
+            comments: finder.file_cache.comments,
         };
         (projects, starts.selected_profiles)
     }
