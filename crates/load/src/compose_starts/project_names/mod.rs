@@ -98,7 +98,7 @@ fn has_files_of_start(sources: &Sources, site: &HostLaunch, start: &ComposeStart
     if !both_use_default_files && !option_names_files(site, "-f", &files) {
         return false;
     }
-    start.env_files.is_empty() || option_names_files(site, "--env-file", &start.needed_env_files())
+    start.env_files.is_empty() || option_names_files(site, "--env-file", start.needed_env_files())
 }
 
 /// Returns `true` if the values of `option` match `files` one by one. Folders are ignored, since they differ on the host.
