@@ -148,7 +148,8 @@ fn roles_of_container(process: &Process) -> Option<&str> {
     is_server.then_some("")
 }
 
-/// Returns `true` if `mount` provides a rendered property file. The only other files that are rendered for containers are JAAS files.
+/// Returns `true` if `mount` has known content that is not a JAAS file. That is assumed to be a rendered property file, although it may
+/// be any inline Compose config.
 fn is_property_file(mount: &Mount) -> bool {
     rendered_content(mount).is_some_and(|text| jaas::parse_sections(text.as_str()).is_none())
 }

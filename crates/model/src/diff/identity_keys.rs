@@ -83,7 +83,8 @@ fn name_in_last_folders(model: &Model, node: &Node, count: usize) -> Vec<String>
 }
 
 impl Model {
-    /// A name for each persistent data directory of a node. A path on a host only identifies a disk together with the machine.
+    /// A name for each persistent data directory of a node, or one for all claims of an operator's node. Outside a container, the name
+    /// includes the machine, since a path alone does not identify a disk.
     pub fn disks_of(&self, node: &Node) -> Vec<String> {
         if let Some(member) = node.operator_member.as_ref().filter(|member| member.keeps_data) {
             let namespace = member.object.namespace.as_ref().map_or("", Text::as_str);

@@ -8,7 +8,8 @@ use crate::shared::prelude::*;
 use crate::shared::search::source_code::has_client_keyword;
 use kraftlint_knowledge::kafka::listener::Listener;
 
-/// Returns a client for each source file outside the containers that has the `localhost` address of a containerised broker.
+/// Returns a client for each of the program's own source files outside the containers that looks like client code and connects to the
+/// `localhost` address of a containerised broker.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
     if !model.nodes.iter().any(is_broker_in_container) {
         return Vec::new();

@@ -40,7 +40,8 @@ fn download_in_file(reader: &Reader<'_>, model: &Model, file: FileId) -> Option<
     Some(KafkaDownload { address, releases })
 }
 
-/// Returns the first `url` in `code` that is followed by a version or a variable. Other uses fetch the list of releases, or `KEYS`.
+/// Returns the first `url` in `code` that is followed by a version or a variable, looking only at the first occurrence on each line.
+/// Other uses fetch the list of releases, or `KEYS`.
 fn find_download_url(code: Slice<'_>, url: &str) -> Option<Text> {
     for line in code.split(b'\n') {
         if let Some((before, after)) = line.as_str().split_once(url)

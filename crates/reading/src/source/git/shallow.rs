@@ -39,7 +39,8 @@ fn can_fetch_by_name(name: &str) -> bool {
     has_only_name_characters && !is_short_hash && !name.ends_with("HEAD")
 }
 
-/// Returns how many commits a suffix such as `~3` or `^2^` goes back, or `None` for another kind of suffix, such as `^{tree}`.
+/// Returns how many commits a suffix such as `~3` or `^2^` goes back, counting every `^N` as one, or `None` for another kind of suffix,
+/// such as `^{tree}`.
 fn count_generations(suffix: &str) -> Option<u64> {
     let numbers = suffix.split(['~', '^']).skip(1);
     let mut count = 0;
