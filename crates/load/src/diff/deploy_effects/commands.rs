@@ -15,7 +15,7 @@ use kraftlint_model::deployments::start_commands::UnfilteredStart;
 use kraftlint_model::diff::deploy_effects::DeployEffects;
 use kraftlint_model::storage::disks::DataDir;
 
-/// Reads the start commands of one node into `effects`.
+/// Reads the commands that run when one node starts, and records what they do in `effects`.
 pub(super) struct NodeCommandReader<'c> {
     pub(super) reader: &'c Reader<'c>,
     pub(super) model: &'c Model,
@@ -25,6 +25,9 @@ pub(super) struct NodeCommandReader<'c> {
 }
 
 impl NodeCommandReader<'_> {
+    /// Records the node's scripts and their digests, the first command that deletes its data, and its unknown commands.
+    ///
+    /// For a node in a container, also records the variables that the scripts use, and the services that can write to its data.
     pub(super) fn read(&mut self) {
         let Some(process) = self.model.process_of(self.node) else {
             self.read_host_scripts();
@@ -72,7 +75,7 @@ impl NodeCommandReader<'_> {
         digests
     }
 
-    /// Reads the other services of the node's project that can write to its data.
+    /// Reads the other services of the node's project that can write to its data, and records digests of their unknown commands.
     fn read_other_services(&mut self, data_dirs: &[DataDir<'_>]) {
         let Some(kafka) = self.node.process else { return };
         let Some(project) = self.model.deployment_of(Some(kafka)) else { return };
@@ -82,10 +85,11 @@ impl NodeCommandReader<'_> {
 
         for (index, service) in project.processes.iter().enumerate() {
             // A service with a profile only starts on request.
-            if index == kafka.process || service.mounts.is_empty() || !service.workload().profiles.is_empty()
-            {
+            let starts_on_request = !service.workload().profiles.is_empty();
+            if index == kafka.process || service.mounts.is_empty() || starts_on_request {
                 continue;
             }
+
             let dirs = visible_dirs(data_dirs, |dir| path_in_other_service(service, dir));
             if dirs.is_empty() {
                 continue;
@@ -106,6 +110,8 @@ impl NodeCommandReader<'_> {
     }
 
     /// Returns the digests of the mounted files that a service passes to an opaque program, as in `python /tidy.py`.
+    ///
+    /// Only files from the project count, and none that may be in one of the data `dirs`.
     fn digests_of_mounted_programs(
         &self,
         service: &Process,
@@ -139,7 +145,8 @@ impl NodeCommandReader<'_> {
         self.read_script(&start.script, &start.code, dirs)
     }
 
-    /// Records a script that was parsed from `code`, and whether it deletes one of the `dirs`. Returns the digests of its unknown commands.
+    /// Records a script that was parsed from `code`: its spans, digests of its code and its words, and whether it deletes one of
+    /// the `dirs`. Returns the digests of its unknown commands.
     fn read_script(&mut self, script: &Script, code: &[Text], dirs: &[VisibleDataDir<'_>]) -> BTreeSet<u64> {
         self.effects.scripts.extend(code.iter().map(Text::span));
 

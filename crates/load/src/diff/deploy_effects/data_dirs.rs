@@ -80,6 +80,7 @@ fn is_same_source(left: &MountSource, right: &MountSource) -> bool {
 /// Returns the erasure by the first of the `commands` that certainly deletes one of the `dirs`.
 pub(super) fn first_erasure(commands: &[Command], dirs: &[VisibleDataDir<'_>]) -> Option<DataErasure> {
     for command in commands {
+        // A command with hosts runs elsewhere, as with `ssh backup rm -r /data`.
         if command.is_conditional || !command.hosts.is_empty() {
             continue;
         }

@@ -46,6 +46,7 @@ pub(crate) fn find_erasures_at_start(model: &mut Model) {
     });
 }
 
+/// Returns the first command that deletes the node's data at each start, in an init container or else in Kafka's own container.
 fn erasure_at_start(model: &Model, node: &Node) -> Option<DataErasure> {
     let process = model.process_of(node)?;
     let kafka_commands = commands_run_at_each_start(&process.started().script);

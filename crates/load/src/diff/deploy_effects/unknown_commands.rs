@@ -60,6 +60,7 @@ fn has_side_effect(command: &Command, dirs: &[VisibleDataDir<'_>]) -> bool {
     if writes_to_data {
         return true;
     }
+    // An assignment such as `CLASSPATH=/opt/libs` changes which code runs.
     if command.assignments.iter().any(|(name, _)| starts_with_any(name.as_str(), &RUNTIME_VARIABLE_PREFIXES))
     {
         return true;
@@ -93,7 +94,9 @@ fn may_conditionally_destroy_data(script: &Script, code: &[String], dirs: &[Visi
     destructive_word_count > distinct(destructive_spans).len()
 }
 
-/// Returns `true` if a destructive command does the same on each run, or only touches files outside the data directories.
+/// Returns `true` if the model includes the effect of a destructive command, or if all of its files are known.
+///
+/// A command that only runs sometimes must also name absolute paths outside the data directories.
 fn has_predictable_effect(command: &Command, dirs: &[VisibleDataDir<'_>]) -> bool {
     if harm::is_understood(command) {
         return true;

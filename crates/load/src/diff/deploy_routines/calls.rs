@@ -23,7 +23,11 @@ pub(super) fn resolve_callee(
             let routine = catalog.find_script(sources.find(path)?)?;
             let written_path = script::called_script(command)?.as_str();
             let folder = folders.into_iter().find(|folder| path::join(folder, written_path) == *path);
-            Some(RoutineCall { routine, kind: CallKind::Command(script_arguments(command)), folder })
+            Some(RoutineCall {
+                routine,
+                kind: CallKind::Command { arguments: script_arguments(command) },
+                folder,
+            })
         }
         // A literal `make` is left to `task_runner_calls`, which also follows `-C` into other folders.
         CalledRoutine::Target(_) if command.program() == "make" => None,

@@ -16,6 +16,7 @@ use by_name::CommandRunner;
 const DEPLOY_KEYWORDS: [&str; 8] =
     [".sh", "compose", "docker", "just ", "kafka", "make ", "podman", "systemctl"];
 
+/// A routine, and the kind of file that it is written in.
 pub(super) struct CatalogEntry {
     pub(super) routine: Routine,
     pub(super) enclosing_file: Rc<EnclosingFile>,
@@ -40,6 +41,7 @@ pub(super) struct RoutineCatalog {
 }
 
 impl RoutineCatalog {
+    /// Collects the routines of the `candidates`, and of all Jenkinsfiles, justfiles and `package.json` files.
     pub(super) fn read(
         reader: &mut Reader<'_>,
         model: &Model,
@@ -48,7 +50,7 @@ impl RoutineCatalog {
         let mut catalog = RoutineCatalog::default();
         catalog.add_candidates(reader, model, candidates);
 
-        for name in reader.files.listed(&is_unread_task_file) {
+        for name in reader.files.listed(&is_parsed_only_for_deploys) {
             let routines = read_task_file(reader, &name);
             catalog.add_file(&reader.sources, routines, EnclosingFile::Script);
         }
@@ -82,7 +84,7 @@ impl RoutineCatalog {
         }
     }
 
-    /// Adds the `routines` of one file.
+    /// Indexes the `routines` of one file, except for tests. Also registers the file if it is a unit or belongs to a task runner.
     fn add_file(&mut self, sources: &Sources, routines: Vec<Routine>, enclosing_file: EnclosingFile) {
         let Some(file) = routines.first().map(|routine| routine.file) else { return };
         let file_path = sources.name(file);
@@ -181,7 +183,7 @@ impl RoutineCatalog {
 }
 
 /// Returns `true` for a Jenkinsfile, a justfile or a `package.json`, whose routines no earlier phase reads.
-fn is_unread_task_file(name: &str) -> bool {
+fn is_parsed_only_for_deploys(name: &str) -> bool {
     matches!(
         by_name::command_runner(name),
         Some(CommandRunner::Jenkins | CommandRunner::Just | CommandRunner::Npm)
@@ -189,6 +191,8 @@ fn is_unread_task_file(name: &str) -> bool {
 }
 
 /// Returns the routines of a Jenkinsfile, a justfile or a `package.json`.
+///
+/// Returns none for a sample, an ignored file, and a file without any of the [`DEPLOY_KEYWORDS`].
 fn read_task_file(reader: &mut Reader<'_>, name: &str) -> Vec<Routine> {
     let has_keyword =
         reader.content(name).is_ok_and(|content| contains_any_word(content.bytes(), &DEPLOY_KEYWORDS));

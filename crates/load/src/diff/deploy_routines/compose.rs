@@ -68,6 +68,7 @@ pub(super) fn compose_target(cx: &DeployContext<'_>, call: &ComposeCall) -> Comp
     } else {
         cx.nodes.with_other_project_name(call)
     };
+    // The first `-f` names the base file.
     let overlays = call.command.files.get(1..).unwrap_or_default();
     ComposeTarget {
         project_name: call.project_name.clone(),
@@ -94,7 +95,8 @@ fn may_expand_to_nothing(sources: &Sources, word: &ShellWord) -> bool {
 
 /// Returns the project name that an `up` is given, or `None` if it cannot be compared between revisions.
 ///
-/// A command with an env file or an overlay gives `None`, because those files may choose other volumes.
+/// A command with an env file or an overlay gives `None`, because those files may choose other volumes. So does a name whose
+/// source text is not found, or has a reference other than `${NAME}` or `${NAME:-default}`.
 fn project_argument(sources: &Sources, call: &ComposeCall, words: &[ShellWord]) -> Option<ProjectArgument> {
     if call.verb.as_str() != "up"
         || call.option_values("--env-file").next().is_some()
@@ -109,6 +111,7 @@ fn project_argument(sources: &Sources, call: &ComposeCall, words: &[ShellWord]) 
     let variable_value = call.environment.project_name().map(Text::slice);
     let written_name = values.chain(variable_value).find(|value| value.as_str() == project_name)?;
 
+    // `shop-${ENV:-prod}` gives the name `shop-prod` and the variable `ENV:-`. A variable without a default stays in the name.
     let parts = partly_known(sources, written_name);
     let mut name = parts.text;
     let mut variables = Vec::new();

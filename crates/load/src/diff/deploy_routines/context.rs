@@ -1,6 +1,6 @@
 //! The context that is passed through the search for the routines that deploy a node.
 
-use super::branches::CallsInBlocks;
+use super::blocks::CallsInBlocks;
 use super::catalog::RoutineCatalog;
 use super::nodes::NodeIndex;
 use crate::shared::prelude::*;

@@ -1,4 +1,4 @@
-//! Works out the [effects](StepEffect) of a single command, on a host or inside a container.
+//! Works out the [effects](StepEffect) of a single command, on a host or inside a container, and which container it enters.
 
 use super::context::DeployContext;
 use super::folders::{CommandContainer, RemovedFolder};
@@ -55,6 +55,7 @@ impl EffectReader<'_, '_> {
         if let Some(start) = self.start_effect(resolved) {
             outcome.effects.push((start, command.span));
         }
+        // The command that `ssh` or `docker exec` runs is listed after it, and is read separately.
         if command.only_starts_commands {
             outcome.entered_container = self.entered_container(shell, resolved);
             return outcome;

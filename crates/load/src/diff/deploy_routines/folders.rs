@@ -44,6 +44,7 @@ impl RemovedFolder {
                 continue;
             }
 
+            // A source that is only a variable, as in `-v $DATA:/data`, is taken for a path on the host.
             let is_named_volume = !source.as_str().contains('/') && !source.is_all_hole();
             if is_named_volume {
                 return RemovedFolder::InVolume {
@@ -88,6 +89,8 @@ impl RemovedFolder {
 }
 
 /// Returns `true` if `removed` contains a data directory whose path on the host is absolute, or begins with a variable.
+///
+/// A named volume is taken to be in Docker's default location.
 fn removes_absolute_dir(sources: &Sources, removed: &HostPath, dir: &DataDir<'_>) -> bool {
     let Some(removed) = removed.absolute() else { return false };
     let dir_on_host = match &dir.disk {

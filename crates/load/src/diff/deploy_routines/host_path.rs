@@ -126,6 +126,7 @@ impl HostPath {
             && let Some(start_folder) = start_directory.repository_paths.first()
         {
             let path = path::join(start_folder, below_start);
+            // Without candidates of its own, the path only counts if it does not depend on the shell's initial directory.
             let is_only_candidate = self.repository_paths.is_empty() && start_directory.absolute().is_some();
             if is_only_candidate || self.repository_paths.contains(&path) {
                 return vec![path];
@@ -144,6 +145,7 @@ fn possible_repository_folders(expression: &str, script_path: &str) -> Vec<Strin
         return Vec::new();
     }
 
+    // `${0%/*}`, `..` and `dirname` each remove the last component of a path.
     let levels_up: usize =
         ["%/*", "..", "dirname"].iter().map(|marker| expression.matches(marker).count()).sum();
     if contains_any(expression, &["$0", "${0", "BASH_SOURCE"]) {
@@ -158,5 +160,6 @@ fn possible_repository_folders(expression: &str, script_path: &str) -> Vec<Strin
     if !is_above_script && !is_checkout {
         return Vec::new();
     }
+    // The exact folder is unknown, so each one above the script is a candidate.
     path::folders_above(script_path).map(str::to_owned).collect()
 }

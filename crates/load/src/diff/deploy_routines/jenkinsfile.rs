@@ -9,13 +9,37 @@ use crate::shared::prelude::*;
 use crate::shared::shell::routines::{Routine, RoutinePurpose, RoutineStep, ShellSession};
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::text::HOLE;
-use kraftlint_reading::words::is_listed;
 
 /// The blocks whose steps run in a normal build.
-const UNCONDITIONAL_BLOCKS: &str = "\
-    always ansiColor catchError cleanup container dir environment finally lock node parallel pipeline post retry \
-    script sshagent stage stages steps success timeout timestamps try withCredentials withDockerRegistry \
-    withRegistry wrap";
+const UNCONDITIONAL_BLOCKS: [&str; 27] = [
+    "always",
+    "ansiColor",
+    "catchError",
+    "cleanup",
+    "container",
+    "dir",
+    "environment",
+    "finally",
+    "lock",
+    "node",
+    "parallel",
+    "pipeline",
+    "post",
+    "retry",
+    "script",
+    "sshagent",
+    "stage",
+    "stages",
+    "steps",
+    "success",
+    "timeout",
+    "timestamps",
+    "try",
+    "withCredentials",
+    "withDockerRegistry",
+    "withRegistry",
+    "wrap",
+];
 
 /// The delimiters of Groovy strings, the longest first.
 const QUOTES: [&str; 4] = ["'''", "\"\"\"", "'", "\""];
@@ -61,7 +85,7 @@ struct Scanner<'t> {
     has_deploy_stage: bool,
 }
 
-/// Returns the routine of a Jenkinsfile, with a shell session for each `sh` step.
+/// Returns the routine of a Jenkinsfile, with a shell session for each `sh` step. A stage named like a deploy suggests a deploy.
 pub(super) fn read(sources: &Sources, file: FileId) -> Routine {
     let text = script::text_of(file, sources.file(file).as_str());
     let mut scanner = Scanner {
@@ -180,7 +204,9 @@ impl<'t> Scanner<'t> {
         });
     }
 
-    /// Enters the block whose `{` is at `offset`.
+    /// Enters the block whose `{` is at `offset`, and ends the statement.
+    ///
+    /// `dir` changes the folder, `stage` may mark a test or a deploy, and an unknown block adds a condition.
     fn open_block(&mut self, offset: usize) {
         // The keyword of `docker.withRegistry(…) {` is `withRegistry`.
         let first_word = self.statement.split_whitespace().next().unwrap_or_default();
@@ -199,7 +225,7 @@ impl<'t> Scanner<'t> {
             }
             // `withEnv(['COMPOSE_PROJECT_NAME=ci'])` may select other containers, so such a block counts as a condition.
             "withEnv" if !contains_any(self.text_before(offset), &["COMPOSE_", "DOCKER_"]) => {}
-            keyword if is_listed(keyword, UNCONDITIONAL_BLOCKS) => {}
+            keyword if UNCONDITIONAL_BLOCKS.contains(&keyword) => {}
             // The offset makes the condition of each unknown block unique.
             _ => block.conditions.push(offset.to_string().into()),
         }
@@ -213,7 +239,7 @@ impl<'t> Scanner<'t> {
         self.text.range(offset.saturating_sub(MAX_TEXT_LENGTH)..offset).as_str()
     }
 
-    /// Leaves the block whose `}` is at `offset`.
+    /// Leaves the block whose `}` is at `offset`, and ends the statement.
     fn close_block(&mut self, offset: usize) {
         let Some(outer) = self.outer_blocks.pop() else { return };
         let closed = std::mem::replace(&mut self.block, outer);

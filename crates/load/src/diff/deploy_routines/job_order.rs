@@ -33,11 +33,11 @@ pub(super) fn job_calls<'t>(tree: &'t YamlTree, routine: &Routine) -> Vec<JobCal
         calls.push(JobCall { place: routine.place, name, kind: CallKind::Prerequisite });
     }
     for name in job.templates() {
-        calls.push(JobCall { place: routine.place, name, kind: CallKind::Command(None) });
+        calls.push(JobCall { place: routine.place, name, kind: CallKind::Command { arguments: None } });
     }
     for &item in job.get("cmds").map(|commands| tree.items(commands)).unwrap_or_default() {
         if let Some(name) = node_at_path(tree, item, &["task"]).and_then(|name| tree.str(name)) {
-            calls.push(JobCall { place: tree.span(item), name, kind: CallKind::Command(None) });
+            calls.push(JobCall { place: tree.span(item), name, kind: CallKind::Command { arguments: None } });
         }
     }
     calls
@@ -163,8 +163,11 @@ impl<'t> Job<'t> {
     }
 
     /// Returns the parts of a GitLab pipeline from which this job inherits commands that run before its own.
+    ///
+    /// A template with an `after_script`, or with a script that the job overrides, is left out.
     fn templates(&self) -> Vec<&'t str> {
         let mut names = self.names_in("extends");
+        // The job's own `before_script` replaces the default one, and `inherit` may switch the defaults off.
         let inherits_defaults = self.get("before_script").is_none() && self.get("inherit").is_none();
         if inherits_defaults {
             names.splice(0..0, ["default", "before_script"]);

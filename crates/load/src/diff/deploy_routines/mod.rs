@@ -8,6 +8,7 @@
 //! This phase only runs if two revisions are compared. It only records what it can follow; `node_inputs/unfollowed` asks for a
 //! review of all other edits.
 
+mod blocks;
 mod branches;
 mod calls;
 mod catalog;
@@ -20,6 +21,7 @@ mod docker_arguments;
 mod effects;
 mod expand;
 mod folders;
+mod guards;
 mod host_path;
 mod jenkinsfile;
 mod job_order;
@@ -37,7 +39,7 @@ mod variables;
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::variables::VariableResolver;
 use crate::shared::shell::routines::RoutinePurpose;
-use branches::CallsInBlocks;
+use blocks::CallsInBlocks;
 use catalog::RoutineCatalog;
 use context::DeployContext;
 use kraftlint_model::scripts::deploy_routines::DeployRoutine;
@@ -46,7 +48,9 @@ use node_steps::NodeSteps;
 use nodes::NodeIndex;
 use sequence::StepSequences;
 
-/// Records in each node the routines that deploy it.
+/// Records in each node the routines that deploy it, and the containers that delete one of its topics.
+///
+/// If the budget runs out, no routines are recorded, and the log notes that the analysis is incomplete.
 ///
 /// `projects_on_hosts` maps the span of a Compose command's verb to the first files of the projects that it runs on a host.
 pub(crate) fn add(
@@ -85,7 +89,7 @@ pub(crate) fn add(
     model.update_nodes(deploys, |node, deploy| node.deploy_effects.deploys.push(deploy));
 }
 
-/// Returns a deploy for each pair of a routine in the catalog and a node that it deploys.
+/// Returns a deploy for each pair of a routine in the catalog and a node that it deploys. Resets are skipped.
 fn find_deploys(cx: &DeployContext<'_>) -> Vec<(NodeRef, DeployRoutine)> {
     let mut sequences = StepSequences::new(cx);
     let mut deploys = Vec::new();

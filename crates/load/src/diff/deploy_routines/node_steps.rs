@@ -73,7 +73,7 @@ impl<'s> NodeSteps<'s> {
 
     /// Returns `true` if the node's container has been removed by the time that `prune`, the step at `prune_index`, runs.
     ///
-    /// Only the steps for the same Compose project as `start` count.
+    /// A step only counts if it runs whenever `prune` does, on the same host, and certainly for the same Compose project as `start`.
     pub(super) fn is_container_removed_before(
         &self,
         prune_index: usize,

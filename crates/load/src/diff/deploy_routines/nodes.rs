@@ -46,7 +46,7 @@ impl<'m> NodeIndex<'m> {
             by_project: HashMap::default(),
             by_container: HashMap::default(),
             by_start_file: HashMap::default(),
-            all: sorted(model.nodes.iter()),
+            all: to_affected_nodes(model.nodes.iter()),
         };
         for node in &model.nodes {
             index.add(node);
@@ -54,6 +54,7 @@ impl<'m> NodeIndex<'m> {
         index
     }
 
+    /// Indexes `node` by the names of its container, and by its Compose project or the files that start it.
     fn add(&mut self, node: &'m Node) {
         let Some((process, deployment)) =
             self.model.process_of(node).zip(self.model.deployment_of(node.process))
@@ -98,7 +99,7 @@ impl<'m> NodeIndex<'m> {
         let is_named = |node: &&Node| {
             self.model.process_of(node).is_some_and(|process| services.contains(&process.name.as_str()))
         };
-        sorted(self.in_all_stages(call).filter(|node| services.is_empty() || is_named(node)))
+        to_affected_nodes(self.in_all_stages(call).filter(|node| services.is_empty() || is_named(node)))
     }
 
     /// Returns the nodes of all stages of the project that a Compose command applies to.
@@ -122,7 +123,7 @@ impl<'m> NodeIndex<'m> {
         if called_names.is_empty() || call.project_name.is_some() {
             return AffectedNodes::default();
         }
-        sorted(self.in_all_stages(call).filter(|node| !called_names.contains(&project_name(node))))
+        to_affected_nodes(self.in_all_stages(call).filter(|node| !called_names.contains(&project_name(node))))
     }
 
     /// Returns `true` if the node's stage is started with the files that a Compose command uses.
@@ -153,7 +154,7 @@ impl<'m> NodeIndex<'m> {
     /// Returns the nodes in the containers or pods that a command in `file` refers to by these `names`.
     pub(super) fn in_containers(&self, file: FileId, names: &[&str]) -> AffectedNodes {
         let nodes = names.iter().filter_map(|name| self.by_container.get(*name)).flatten().copied();
-        sorted(nodes.filter(|node| self.model.is_in_setup_of(self.sources.name(file), node)))
+        to_affected_nodes(nodes.filter(|node| self.model.is_in_setup_of(self.sources.name(file), node)))
     }
 
     /// Returns the nodes that a `docker run` or `kafka-server-start` command defines.
@@ -165,7 +166,9 @@ impl<'m> NodeIndex<'m> {
             }
             None => node.starts.iter().any(|start| start.span == command.span),
         };
-        sorted(self.by_start_file.get(&command.span.file).into_iter().flatten().copied().filter(is_started))
+        to_affected_nodes(
+            self.by_start_file.get(&command.span.file).into_iter().flatten().copied().filter(is_started),
+        )
     }
 
     /// Returns the nodes without a container near `file`, if `unit` is named like a Kafka server, such as `kafka` or `kafka@1`.
@@ -216,10 +219,10 @@ impl<'m> NodeIndex<'m> {
     /// Returns the nodes that belong to the same setup as `file` and satisfy `predicate`.
     pub(super) fn near_file(&self, file: FileId, predicate: impl Fn(&Node) -> bool) -> AffectedNodes {
         let nodes = self.model.nodes_near(self.sources.name(file)).take_while(|_| self.budget.spend_steps(1));
-        sorted(nodes.filter(|node| predicate(node)))
+        to_affected_nodes(nodes.filter(|node| predicate(node)))
     }
 }
 
-fn sorted<'m>(nodes: impl Iterator<Item = &'m Node>) -> AffectedNodes {
+fn to_affected_nodes<'m>(nodes: impl Iterator<Item = &'m Node>) -> AffectedNodes {
     distinct(nodes.map(|node| node.node_ref)).into()
 }

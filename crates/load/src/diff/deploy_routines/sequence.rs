@@ -65,6 +65,7 @@ impl<'s> StepSequences<'s> {
         sequence
     }
 
+    /// Returns the steps of the jobs that run before `job`, without the deletions of those that start a node and are no resets.
     fn steps_of_earlier_jobs(&mut self, job: RoutineRef) -> Vec<DeployStep> {
         let mut sequence = Vec::new();
         for earlier_job in self.cx.catalog.earlier_jobs(self.cx.reader, job) {
@@ -79,6 +80,9 @@ impl<'s> StepSequences<'s> {
     }
 
     /// Returns the steps of a routine, with each call replaced by the steps of the called routine.
+    ///
+    /// A prerequisite is only inlined if it has not run yet, and any other routine up to [`MAX_CALLS_PER_ROUTINE`] times.
+    /// The list ends early if the budget runs out.
     fn steps_with_calls_inlined(&mut self, routine: RoutineRef) -> Vec<DeployStep> {
         let mut stack = vec![self.new_frame(&RoutineCall::without_arguments(routine), None)];
         let mut call_counts = HashMap::from_iter([(routine, 1)]);
@@ -118,6 +122,7 @@ impl<'s> StepSequences<'s> {
         self.cx.catalog.routine(routine).is_some_and(|routine| routine.purpose == RoutinePurpose::Reset)
     }
 
+    /// Returns a frame with a new id for `call`. The routine's steps are read once for each [`CallKey`].
     fn new_frame(&mut self, call: &RoutineCall, caller: Option<DeployStep>) -> CallFrame {
         let arguments = call.arguments().map(|arguments| {
             arguments.iter().map(|argument| (argument.to_string(), argument.span())).collect()
@@ -149,7 +154,9 @@ impl CallFrame {
         COST_PER_STEP + self.caller.as_ref().map_or(0, |caller| caller.branches.len() + caller.hosts.len())
     }
 
-    /// Returns the next step, combined with the hosts, conditions and project name of the caller.
+    /// Returns the next step, with its branches made unique to this frame.
+    ///
+    /// The step inherits the caller's hosts, conditions, project name and reset call, and whether a deletion is expected.
     fn next_step(&mut self) -> Option<DeployStep> {
         let mut step = self.steps.get(self.next_index)?.clone();
         self.next_index += 1;

@@ -10,6 +10,8 @@ use kraftlint_model::ResolvedHost;
 use kraftlint_model::scripts::deploy_routines::{DataRemoval, DeployRoutine, RemovedData};
 
 /// Returns each container that deletes a topic, as a deploy of the node that it connects to.
+///
+/// Tests, templates and services with a profile are skipped.
 pub(super) fn deploys_that_delete_topics(sources: &Sources, model: &Model) -> Vec<(NodeRef, DeployRoutine)> {
     let mut deploys = Vec::new();
     for (process_ref, process) in model.processes() {
@@ -89,6 +91,7 @@ fn nodes_at_first_server(model: &Model, client: ProcessRef, servers: &Text) -> A
     match model.resolve_from(Some(client), address::host_of(first_server)) {
         ResolvedHost::OwnStack => model.node_of(client).map(|node| node.node_ref).into_iter().collect(),
         ResolvedHost::Node(node) => [node.node_ref].into(),
+        // Outside the deployment, only a name with a dot, such as `kafka.example.com`, is matched against the nodes.
         ResolvedHost::Outside(host) if host.contains('.') => model.nodes_claiming(&host).into(),
         _ => AffectedNodes::default(),
     }

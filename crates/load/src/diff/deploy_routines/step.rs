@@ -134,10 +134,14 @@ pub(super) struct RoutineCall {
     pub(super) folder: Option<String>,
 }
 
+/// How a routine is called, which decides how often it runs.
 #[derive(Clone)]
 pub(super) enum CallKind {
-    /// The routine runs at each call. This holds the arguments of a script, if all of them are known.
-    Command(Option<Vec<Text>>),
+    /// The routine runs at each call.
+    Command {
+        /// The arguments of a script, if all of them are known.
+        arguments: Option<Vec<Text>>,
+    },
     /// The routine runs once, however many targets need it.
     Prerequisite,
 }
@@ -148,12 +152,12 @@ impl RoutineCall {
     }
 
     pub(super) fn without_arguments(routine: RoutineRef) -> RoutineCall {
-        RoutineCall::new(routine, CallKind::Command(None))
+        RoutineCall::new(routine, CallKind::Command { arguments: None })
     }
 
     pub(super) fn arguments(&self) -> Option<&[Text]> {
         match &self.kind {
-            CallKind::Command(arguments) => arguments.as_deref(),
+            CallKind::Command { arguments } => arguments.as_deref(),
             CallKind::Prerequisite => None,
         }
     }

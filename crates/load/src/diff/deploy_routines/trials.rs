@@ -48,6 +48,8 @@ const TEMPORARY_RUNNER_MARKERS: [&str; 5] = ["dind", "macos-", "matrix.os", "vmI
 const HOSTED_PIPELINE_PATHS: [&str; 3] = [".circleci/", ".travis", "bitbucket-pipelines"];
 
 /// Returns `true` if the name or the folder of a routine suggests that nobody relies on its cluster's data.
+///
+/// A weak sign, such as `demo` or `build`, is overruled by a name for production or by a job's lasting `environment`.
 pub(super) fn has_trial_name(reader: &Reader<'_>, routine: &Routine) -> bool {
     let file = reader.sources.name(routine.file);
     let folder = path::file_name(path::parent(file));
@@ -89,6 +91,7 @@ fn split_camel_case(name: &str) -> String {
     words
 }
 
+/// Returns `true` if a word in `name` begins or ends with one of the [`TEST_AND_RESET_STEMS`].
 fn has_test_or_reset_stem(name: &str) -> bool {
     let mut words =
         name.split(|c: char| !c.is_ascii_alphabetic()).filter(|word| !FALSE_STEM_MATCHES.contains(word));

@@ -23,6 +23,7 @@ fn hole_in_shell_syntax(sources: &Sources, hole: Span) -> String {
         "~" => "$HOME".to_owned(),
         "$(CURDIR)" | "${CURDIR}" | "$(shell pwd)" | "`pwd`" => "$PWD".to_owned(),
         text => match text.strip_prefix("$(").and_then(|rest| rest.strip_suffix(')')) {
+            // `$(pwd)` is kept as a command substitution, even in a makefile.
             Some(name) if is_makefile(sources.name(hole.file)) && name != "pwd" => format!("${{{name}}}"),
             _ => text.to_owned(),
         },

@@ -87,6 +87,8 @@ impl RolePaths {
 }
 
 /// Returns the inputs of the pods of `stateful_set`, which kraftlint has derived from the values of the `chart` for one role.
+///
+/// These are the values that differ from the defaults, the chart version, the pod template, and the referenced objects.
 pub(super) fn inputs<'o>(
     cx: &ReferenceContext<'_, 'o>,
     stateful_set: &AppliedObject<'o>,
@@ -110,6 +112,7 @@ pub(super) fn inputs<'o>(
     );
     parts.insert("pod template".to_owned(), InputPart::shared(template));
 
+    // Kubernetes does not restart a pod when a ConfigMap or Secret that the values name changes.
     let mut references = ObjectReferences::default();
     for (key, value) in chart.values.entries() {
         if role.effect_of_change(key.as_str()) == Some(TakesEffect::Restart) {

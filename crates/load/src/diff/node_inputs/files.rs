@@ -5,6 +5,7 @@ use std::cell::{Cell, OnceCell, RefCell};
 use crate::shared::prelude::*;
 use kraftlint_model::diff::node_inputs::{InputContent, InputFile, InputPart, InputParts, TakesEffect};
 use kraftlint_model::diff::subject::{FileRoute, InputSubject};
+use kraftlint_reading::comments;
 use kraftlint_reading::source::{FileContent, Glob, ReadError};
 
 const MAX_FILES_PER_FOLDER: usize = 2000;
@@ -81,6 +82,12 @@ impl<'r> InputOpener<'r> {
             .clone()
     }
 
+    /// Returns the text of the file `name` with its comments blanked out, or `None` if it cannot be read.
+    pub(super) fn read_without_comments(&self, name: &str) -> Option<String> {
+        let file = self.open_file(name).ok()?;
+        Some(comments::blank_comments(name, file.content.as_str()).into_owned())
+    }
+
     fn read_within_limit(&self, name: &str) -> Result<InputFile, ReadError> {
         if self.bytes_read.get() > MAX_BYTES_PER_REVISION {
             return Err(ReadError::Other(TOO_MANY_BYTES.to_owned()));
@@ -126,6 +133,8 @@ impl<'r> InputOpener<'r> {
     }
 
     /// Returns the files below `folder` that a program may read at startup.
+    ///
+    /// Data directories, the files that define containers, and [irrelevant files](is_irrelevant_to_nodes) are left out.
     pub(super) fn files_below(&self, folder: &str) -> Vec<String> {
         if self.excluded_paths.contains(folder) {
             return Vec::new();

@@ -19,6 +19,13 @@ enum Relation {
     Node,
 }
 
+impl Relation {
+    /// Returns `true` if a command inside the service's container can change the data of a node.
+    fn can_reach_data(self) -> bool {
+        matches!(self, Relation::HasDataAccess | Relation::Node)
+    }
+}
+
 /// Decides whether a command is harmless, based on the services that it names.
 pub(super) struct HarmlessCommands<'m> {
     /// The relation of each service, by its name. If several projects use one name, the closest relation applies.
@@ -76,9 +83,10 @@ impl<'m> HarmlessCommands<'m> {
 
         let Some(closest) = self.closest_relation(compose_arguments) else { return false };
         match verb {
-            "exec" => closest < Relation::HasDataAccess,
+            "exec" => !closest.can_reach_data(),
             "create" | "run" | "up" => starts_only_unrelated_services(compose_arguments, closest),
-            _ => closest < Relation::Node,
+            // A verb such as `stop` or `logs` only acts on the named services.
+            _ => closest != Relation::Node,
         }
     }
 
@@ -143,7 +151,7 @@ fn service_relations<'m>(
     }
 
     // Whatever needs a related service, directly or not, is at least a dependent.
-    let related = relations.iter().filter(|(_, relation)| **relation > Relation::Unrelated);
+    let related = relations.iter().filter(|(_, relation)| **relation != Relation::Unrelated);
     let mut pending = Vec::from_iter(related.map(|(name, _)| *name));
     while let Some(name) = pending.pop() {
         for dependent in dependents.remove(name).unwrap_or_default() {

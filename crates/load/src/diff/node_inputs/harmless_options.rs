@@ -86,6 +86,7 @@ fn find_in_command(file: &str, command: &[Word<'_>]) -> Vec<Range<usize>> {
             Some((option, value)) => (option, Some(value)),
             None => (word.text, None),
         };
+        // `--wait`, `--wait-timeout` and `--quiet-pull` only count after `up`. An option with a separate value ends at that value.
         let last_word = match (option, inline_value) {
             ("--wait", None) if is_up && is_wait_harmless => Some(word),
             ("--quiet-pull", None) if is_up => Some(word),

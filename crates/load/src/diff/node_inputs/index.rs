@@ -42,6 +42,7 @@ impl AppliedObject<'_> {
 
     /// Returns `true` if the two objects may be applied to the same namespace.
     fn may_share_namespace(&self, other: &AppliedObject<'_>) -> bool {
+        // The outputs of two charts or overlays, such as `staging` and `prod`, are taken to be applied separately.
         let are_generated_separately = self.is_generated && other.is_generated && self.folder != other.folder;
         if are_generated_separately {
             return false;
@@ -100,6 +101,8 @@ impl<'o> ObjectIndex<'o> {
     }
 
     /// Returns the objects that `referrer` may mean by `kind` and `name`, from the nearest enclosing folder that has any.
+    ///
+    /// Objects in another namespace or in the folder of another cluster are skipped.
     pub(super) fn find_nearest(
         &self,
         referrer: &AppliedObject<'o>,
@@ -128,6 +131,7 @@ impl<'o> ObjectIndex<'o> {
             && self.folders_with_nodes.contains(target.folder)
     }
 
+    /// Lists an object by its kind, by the span of its name, by the ConfigMaps that it mounts, and for a job by its claims.
     fn add(&mut self, applied: AppliedObject<'o>) {
         let object = applied.object;
         self.objects.push(applied);

@@ -124,7 +124,7 @@ impl<'c> KubernetesInputs<'c> {
         self.cx.index.find_nearest(enclosing, BY_MOUNTED_CONFIG_MAP, enclosing.object.name()).first().copied()
     }
 
-    /// Returns the inputs of a node that an operator creates from `resource`.
+    /// Returns the inputs of a node that an operator creates from `resource`, including the operator's release, topics and users.
     fn operator_inputs(
         &self,
         resource: &AppliedObject<'c>,

@@ -57,6 +57,7 @@ pub(super) fn normalised_words(workload: &KubernetesObject, pod: &YamlValue) -> 
     normaliser.words
 }
 
+/// Flattens a pod template into words.
 struct Normaliser {
     words: Vec<Text>,
     /// Whether `1Ki` differs from `1024`. Only a Deployment compares quantities by their value.
@@ -85,6 +86,7 @@ impl Normaliser {
         }
     }
 
+    /// Adds the entries of `mapping` sorted by key, skipping defaults and normalising quantities.
     fn add_entries(&mut self, parent_key: &str, mapping: &YamlValue) {
         let mut entries = Vec::from_iter(mapping.entries());
         entries.order_by_key(|(key, _)| key.as_str().to_owned());

@@ -63,6 +63,7 @@ impl<'o> ObjectReferences<'o> {
 
         let Usage { keys, referrers } = self.0.entry(target).or_default();
         referrers.push(field.to_owned());
+        // `secretKeyRef` selects one `key`, and a volume may select several with `items`.
         match value.items("items") {
             [] if value.has("key") => keys.extend([value.str("key")]),
             [] => keys.extend(default_keys),

@@ -41,6 +41,7 @@ pub(super) fn hashed_words(process: &Process, options: &[&OtherOption]) -> Vec<T
 
     for mount in &process.mounts {
         words.push(to_text(path::normalise(mount.target.as_str())));
+        // The source is only included for a bind mount under `volumes`, such as `./data:/var/lib/kafka`.
         if let (MountKind::Volume(_), MountSource::Bind(source, _)) = (mount.kind, &mount.source) {
             words.push(to_text(path::normalise(source.as_str())));
         }

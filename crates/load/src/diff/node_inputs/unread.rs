@@ -54,6 +54,7 @@ pub(super) fn related_files(
             }
             kind => file_with_companions(opener, model, file, kind),
         };
+        // An overlay or a release may name a file whose effect is compared, so that its text need not be.
         if matches!(unread.kind, UnreadKind::Overlay | UnreadKind::Release) {
             files.retain(|input| input.id.is_none_or(|id| id == file || !compared_by_effect.contains(&id)));
         }
@@ -107,6 +108,8 @@ fn overlay_files(
 }
 
 /// Returns the unread `file` together with the files that an input of this `kind` depends on.
+///
+/// For a chart, these include its external values, and the images of other programs are blanked out.
 fn file_with_companions(
     opener: &InputOpener<'_>,
     model: &Model,
@@ -126,6 +129,7 @@ fn file_with_companions(
     unrelated::blank_other_images(opener.reader, files)
 }
 
+/// Returns the paths of the values, templates and variable files that an unread `file` of this `kind` may use.
 fn companion_paths(opener: &InputOpener<'_>, file: FileId, kind: &UnreadKind) -> Vec<String> {
     let sources = &opener.reader.sources;
     let folder = path::parent(sources.name(file));

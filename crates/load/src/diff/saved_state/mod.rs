@@ -16,8 +16,9 @@ use kraftlint_model::snapshots::cluster_state::{SavedState, StateOwner};
 use kraftlint_reading::source::{FileId, Sources, StateFolder};
 use kraftlint_reading::state::{self, ClusterState};
 
-/// Adds a state to the model for each of the `folders`.
+/// Adds a state to the model for each of the `folders`, attaches it to its cluster, and masks its secrets in the sources.
 ///
+/// `root_name` is the name of a cluster whose nodes share no folder below the root.
 /// `earlier` is the deployed revision, if two revisions are compared. It must have been loaded with the same `folders`.
 pub(crate) fn add(
     loaded: &mut LoadedModel,

@@ -34,6 +34,7 @@ pub(super) fn find_owner(
     let mut ranked_clusters = HashSet::default();
     ranking.retain(|(_, cluster)| ranked_clusters.insert(model.compose.stages.first_cluster(*cluster)));
 
+    // If the user has named the cluster, even a poor match or a tie is accepted.
     if cluster_name.is_some() {
         return ranking.first().map_or(StateOwner::Unmatched, |(_, cluster)| StateOwner::Cluster(*cluster));
     }
@@ -72,7 +73,9 @@ fn matches_name(cluster: &Cluster, name: &str, root_name: &str, model: &Model) -
         return false;
     }
 
+    // Clusters with the same name are numbered, as in `mq#2`.
     let is_name_with_number = cluster.name.strip_prefix(name).is_some_and(|rest| rest.starts_with('#'));
+    // A stage in the root is only called `prod`, without a folder.
     let is_stage_of_root = cluster.name == stage.name && name == root_name;
     is_name_with_number
         || cluster.name == path::child(name, &stage.name)
@@ -84,8 +87,8 @@ fn matches_name(cluster: &Cluster, name: &str, root_name: &str, model: &Model) -
 fn choose_owner(ranking: &[(MatchScore, ClusterRef)]) -> StateOwner {
     match *ranking {
         // A single cluster owns the state unless both its id and its addresses differ. One difference is a problem to report.
-        [(only, cluster)] if only.identity >= Agreement::Differs.points() => StateOwner::Cluster(cluster),
-        [(best, _), (second, _), ..] if best.identity >= 0 && best == second => StateOwner::Ambiguous,
+        [(only, cluster)] if !only.differs_in_id_and_addresses() => StateOwner::Cluster(cluster),
+        [(best, _), (second, _), ..] if !best.is_unfavourable() && best == second => StateOwner::Ambiguous,
         [(best, cluster), ..] if best.is_plausible() => StateOwner::Cluster(cluster),
         _ => StateOwner::Unmatched,
     }
@@ -132,6 +135,7 @@ impl ClusterIdentity {
             identity.listeners.extend(node.normalised_listeners());
             identity.voters.extend(controller_addresses(node).map(str::to_lowercase));
         }
+        // The node ids can only rule a state out if all of them are known.
         if cluster.is_complete && nodes.iter().all(|node| node.id().is_some()) {
             identity.node_ids = nodes.iter().filter_map(|node| node.id()).collect();
         }
@@ -169,6 +173,15 @@ struct MatchScore {
 }
 
 impl MatchScore {
+    fn differs_in_id_and_addresses(self) -> bool {
+        self.identity == 2 * Agreement::Differs.points()
+    }
+
+    /// Returns `true` if the id or the addresses differ, and the other of the two does not agree either.
+    fn is_unfavourable(self) -> bool {
+        self.identity < 0
+    }
+
     /// Returns `true` if the id and the addresses favour the cluster, or if they are neutral and no node id rules it out.
     fn is_plausible(self) -> bool {
         self.identity > 0 || (self.identity == 0 && self.may_have_all_nodes)

@@ -56,6 +56,7 @@ pub(super) fn add_options(
     }
 }
 
+/// Adds the content of the file that `option` names, if that can be read, or else its value. Ignored options are skipped.
 fn add_option(opener: &InputOpener<'_>, option: &OtherOption, parts: &mut InputParts) {
     let OtherOption { name, value, file, .. } = option;
     let Some(effect) = OPTION_EXCEPTIONS.effect_of_change(name) else { return };
@@ -71,6 +72,7 @@ fn add_option(opener: &InputOpener<'_>, option: &OtherOption, parts: &mut InputP
     let effect = match &subject {
         // Compose hashes a volume separately from the services that use it.
         InputSubject::Resource { kind, .. } if kind == "volume" => TakesEffect::NoRestart,
+        // A network is treated like an option of the service.
         InputSubject::Resource { kind, .. } if kind == "network" => effect,
         // Secrets and configs are treated like mounted files, and their values are never shown.
         InputSubject::Resource { .. } | InputSubject::File(..) => {

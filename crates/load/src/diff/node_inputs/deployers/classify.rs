@@ -37,11 +37,13 @@ const READ_ONLY_VERBS: [&str; 10] =
 /// The options of Helm that set the values or the version of a chart.
 const HELM_VALUE_OPTIONS: [&str; 6] = ["--set", "--set-json", "--set-string", "--values", "--version", "-f"];
 
+/// What a command does to Kafka, as far as its words show.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Effect {
+enum CommandEffect {
     DeploysKafka,
     /// The command is read-only, or deploys another program.
     Harmless,
+    /// The command is not known to deploy Kafka, or to be harmless.
     Unknown,
 }
 
@@ -87,7 +89,7 @@ impl<'c> DeployClassifier<'c> {
 
     /// Returns `true` if one of the commands of `routine` deploys Kafka, or may do so.
     pub(super) fn deploys_kafka(&self, routine: &Routine) -> bool {
-        self.commands_with_effects(routine).iter().any(|(_, effect)| *effect == Effect::DeploysKafka)
+        self.commands_with_effects(routine).iter().any(|(_, effect)| *effect == CommandEffect::DeploysKafka)
     }
 
     /// Returns the words of `routine` that need no comparison as text: harmless commands, and Helm options whose effect is compared.
@@ -99,7 +101,7 @@ impl<'c> DeployClassifier<'c> {
 
         let mut spans = Vec::new();
         for (command, effect) in self.commands_with_effects(routine) {
-            if effect == Effect::Harmless || self.harmless.is_harmless(command) {
+            if effect == CommandEffect::Harmless || self.harmless.is_harmless(command) {
                 spans.extend(command.words.iter().map(|word| word.span));
             } else if release_spans.iter().any(|release| command.span.contains(*release)) {
                 spans.extend(options_with_known_values(command, &HELM_VALUE_OPTIONS));
@@ -112,34 +114,34 @@ impl<'c> DeployClassifier<'c> {
         spans
     }
 
-    fn commands_with_effects<'r>(&self, routine: &'r Routine) -> Vec<(&'r Command, Effect)> {
+    fn commands_with_effects<'r>(&self, routine: &'r Routine) -> Vec<(&'r Command, CommandEffect)> {
         let folders = working_folders(self.reader, routine);
         routine.commands().map(|command| (command, self.classify(&folders, command))).collect()
     }
 
     /// Returns the effect of a `command` that runs in one of the `folders`.
-    fn classify(&self, folders: &[String], command: &Command) -> Effect {
+    fn classify(&self, folders: &[String], command: &Command) -> CommandEffect {
         if let Some(starts_node) = command.words.iter().find_map(|word| self.starts_node.get(&word.span)) {
-            return if *starts_node { Effect::DeploysKafka } else { Effect::Harmless };
+            return if *starts_node { CommandEffect::DeploysKafka } else { CommandEffect::Harmless };
         }
         if is_read_only(command) {
-            return Effect::Harmless;
+            return CommandEffect::Harmless;
         }
         // In `$(DC) up -d`, the unknown program is probably Compose.
         let is_unknown_program =
             command.words.first().is_some_and(|program| program.text.slice().is_all_hole());
         if self.has_compose_nodes && is_unknown_program && command.has_word("up") {
-            return Effect::DeploysKafka;
+            return CommandEffect::DeploysKafka;
         }
 
         match deployment_tool(command) {
             Some(tool) => self.classify_tool_call(tool, folders, command),
-            None => Effect::Unknown,
+            None => CommandEffect::Unknown,
         }
     }
 
     /// Returns the effect of a `command` that runs one of the [`DEPLOYMENT_TOOLS`], judging by its arguments.
-    fn classify_tool_call(&self, tool: &str, folders: &[String], command: &Command) -> Effect {
+    fn classify_tool_call(&self, tool: &str, folders: &[String], command: &Command) -> CommandEffect {
         // Of `--filename=kafka.yaml`, only the value is kept.
         let mut arguments =
             Vec::from_iter(command.texts().skip(1).filter_map(|word| word.rsplit('=').next()));
@@ -150,22 +152,23 @@ impl<'c> DeployClassifier<'c> {
         let mut names_other_file = false;
         for path in arguments.iter().flat_map(|word| candidate_paths(folders, word)) {
             if self.kafka_paths.contains(path.as_str()) {
-                return Effect::DeploysKafka;
+                return CommandEffect::DeploysKafka;
             }
             names_other_file |= self.reader.files.kind(&path) != Kind::Missing;
         }
 
+        // `kubectl apply -f "$MANIFEST"` may apply anything.
         let has_unknown_target = !names_other_file && arguments.iter().any(|word| word.has_hole());
         let may_target_kafka = has_unknown_target
             || arguments.iter().any(|word| is_server_chart_or_image(word) || is_operator_chart(word));
         match tool {
-            "compose" if !self.has_compose_nodes => Effect::Unknown,
+            "compose" if !self.has_compose_nodes => CommandEffect::Unknown,
             // Helmfile takes its releases from its own file, not from its arguments.
-            "helmfile" if !self.kafka_paths.is_empty() => Effect::DeploysKafka,
-            _ if may_target_kafka => Effect::DeploysKafka,
+            "helmfile" if !self.kafka_paths.is_empty() => CommandEffect::DeploysKafka,
+            _ if may_target_kafka => CommandEffect::DeploysKafka,
             // `--prune` also deletes objects that are not in the named files.
-            "helm" | "kubectl" if names_other_file && !command.has_word("--prune") => Effect::Harmless,
-            _ => Effect::Unknown,
+            "helm" | "kubectl" if names_other_file && !command.has_word("--prune") => CommandEffect::Harmless,
+            _ => CommandEffect::Unknown,
         }
     }
 }

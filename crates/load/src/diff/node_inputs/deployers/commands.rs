@@ -14,6 +14,8 @@ use kraftlint_model::diff::node_inputs::{InputContent, InputPart, InputParts, Ta
 use kraftlint_model::kubernetes::applied::DEPLOYING_COMMANDS;
 
 /// Adds the words of each file with commands that deploy one of the `kafka_files`, and the env files that those commands load.
+///
+/// Of any other script that defines a Kafka container, only the commands that affect storage are added.
 pub(super) fn add_deploying_commands(
     opener: &InputOpener<'_>,
     model: &Model,

@@ -51,7 +51,9 @@ impl<'r> LoadedEnvFiles<'r> {
         self.deploying_files.push(file);
     }
 
-    /// Adds a part for each loaded env file. Of a Compose project's `.env`, only the lines for the used variables are added.
+    /// Adds a part for each env file that a deploying command names or may load implicitly.
+    ///
+    /// Of a Compose project's `.env`, only the lines for the used variables are added.
     pub(super) fn add_to_parts(
         mut self,
         opener: &InputOpener<'_>,
@@ -115,7 +117,7 @@ impl<'r> LoadedEnvFiles<'r> {
     }
 
     /// Records each project's `.env` that may reach a deploying command which does not name it, for example through an included
-    /// makefile or direnv.
+    /// makefile or direnv. Also records the names in the deploying lines of unparsed scripts that load it.
     fn record_implicitly_loaded_dotenvs(&mut self, model: &Model) {
         let sources = &self.reader.sources;
         let mut dotenvs = distinct(model.deployments.iter().flat_map(|project| &project.env_files).copied());
@@ -149,6 +151,7 @@ impl<'r> LoadedEnvFiles<'r> {
     }
 }
 
+/// Returns `true` for a file with commands, such as a justfile, whose name gives it no role among the checked files.
 fn is_unparsed_script(path: &str) -> bool {
     role_of(path).is_none() && by_name::has_commands(path)
 }

@@ -55,7 +55,9 @@ fn add_services_without_image(model: &Model, parts_by_path: &mut BTreeMap<String
     }
 }
 
-/// Returns the files that define a node, a topic or a user, including those that could not be read.
+/// Returns the files that define a node, its settings or Services, a topic or a user, including those that could not be read.
+///
+/// A rendered file is replaced by its template. The nearest `Chart.yaml` above each file is included.
 fn files_defining_kafka(sources: &Sources, model: &Model, objects: &KubernetesObjects) -> HashSet<FileId> {
     let mut files = Vec::from_iter(model.unread_deployments.iter().map(|unread| unread.span.file));
     for node in &model.nodes {

@@ -53,7 +53,7 @@ pub(super) enum ChartExpansion {
     NotExpanded,
 }
 
-/// Returns the compared fields of an `object` that is not a kustomization file.
+/// Returns the compared fields of an `object` that is not a kustomization file, and the paths from which the object is applied.
 pub(super) fn object_parts(
     sources: &Sources,
     model: &Model,
@@ -62,6 +62,7 @@ pub(super) fn object_parts(
 ) -> InputParts {
     let is_expanded = expansion == ChartExpansion::Expanded;
     // The version of an expanded chart or an operator is already among the inputs of the nodes.
+    // Without a `chart` key, `targetRevision` is a Git revision, which must still be compared.
     let is_version_compared =
         (is_expanded || installs_operator(object)) && chart_names(object).next().is_some();
     let mut parts = fields::to_parts(&object.root, |path| {

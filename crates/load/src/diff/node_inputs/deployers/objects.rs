@@ -20,7 +20,8 @@ const GITOPS_CONFIG_FILES: [&str; 2] = [".argocd-source.yaml", ".sourceignore"];
 /// The kustomizations that include each file or folder, by its path.
 type Includers<'s> = HashMap<String, Vec<&'s KubernetesObject>>;
 
-/// Adds the objects that deploy the `kafka_files`, and their dependencies, under their folders.
+/// Adds the objects that deploy the `kafka_files`, and their dependencies, under their folders. If Flux or Argo CD is involved,
+/// the [`GITOPS_CONFIG_FILES`] are added too.
 ///
 /// The files of the deploying objects are added to `kafka_files`, since a command that applies them deploys Kafka too.
 pub(super) fn add_deploying_objects(
@@ -75,6 +76,7 @@ fn add_gitops_config_files(
     }
 }
 
+/// Follows includes and references from Kafka's files to the objects that deploy them.
 struct DeployerSearch<'s> {
     reader: &'s Reader<'s>,
     model: &'s Model,
@@ -100,7 +102,9 @@ impl<'s> DeployerSearch<'s> {
         }
     }
 
-    /// Returns the objects that apply one of the `kafka_files`, directly or not, and adds their files to that set.
+    /// Returns the objects that may install Kafka or apply one of the `kafka_files`, directly or not, and adds their files to that set.
+    ///
+    /// The result also has their Kustomize components, whose files are not added.
     fn find_deployers(&self, kafka_files: &mut HashSet<FileId>) -> Vec<&'s KubernetesObject> {
         let includers = self.index_includers();
         let mut pending = Vec::from_iter(

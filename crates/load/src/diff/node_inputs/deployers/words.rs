@@ -13,7 +13,7 @@ const PUNCTUATION: [&str; 8] = ["&&", "-", ";", "@", "\\", "run:", ">", "|"];
 const HARMLESS_LINE_PREFIXES: [&str; 6] =
     [".PHONY", "Description=", "Documentation=", "desc:", "timeout-minutes:", "uses: actions/"];
 
-/// Returns the words of `file`, without comments, harmless lines and options, and the `ignored_spans`.
+/// Returns the words of `file`, without comments, harmless lines and options, unused make variables, and the `ignored_spans`.
 pub(super) fn significant_words(reader: &Reader<'_>, file: FileId, ignored_spans: &[Span]) -> Vec<Text> {
     let name = reader.sources.name(file);
     let code = code_without_spans(reader, file, ignored_spans);
@@ -47,7 +47,7 @@ fn push_words(file: FileId, line: &str, mut offset: usize, words: &mut Vec<Text>
     }
 }
 
-/// Returns the text of `file` with spaces in place of its comments and of the `spans`.
+/// Returns the text of `file` with spaces in place of its comments and of the `spans`, except for spans that feed a pipe.
 fn code_without_spans(reader: &Reader<'_>, file: FileId, spans: &[Span]) -> String {
     let code = reader.code(file);
     // Shell comments are removed from any file, since a pipeline has them inside its scripts.

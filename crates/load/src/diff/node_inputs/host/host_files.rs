@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 
 use super::parts::add_file;
 use super::paths::{is_non_server_file, paths_in_settings, paths_in_text};
+use super::role_files::possible_ansible_files;
 use super::starts;
 use crate::diff::node_inputs::files::InputOpener;
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
 use kraftlint_model::diff::node_inputs::{InputParts, TakesEffect};
-use kraftlint_reading::comments;
 use kraftlint_reading::source::is_cloud_config;
 
 /// An index of the files that neither define a node nor are known to start one.
@@ -75,7 +75,7 @@ impl<'d> HostFiles<'d> {
         while let Some(name) = pending.pop() {
             // References are followed transitively: an env file may name a JAAS file, which names a keytab.
             if files.insert(name.clone())
-                && let Some(code) = self.read_without_comments(&name)
+                && let Some(code) = self.opener.read_without_comments(&name)
             {
                 pending.extend(self.files_mentioned_in(node, &code));
             }
@@ -94,6 +94,7 @@ impl<'d> HostFiles<'d> {
         let mut operands = Vec::new();
         for start in &node.starts {
             let file = start.span.file;
+            // A script that contains the node's settings is added by `implicit_files`, and a unit by `add_unit`.
             if file == node.anchor.file || enclosing_unit(sources.name(file)).is_some() {
                 continue;
             }
@@ -162,6 +163,7 @@ impl<'d> HostFiles<'d> {
             // A folder may have an env file for each host, of which only one belongs to this node.
             let is_sibling =
                 path::parent(file) == folder && (node.host.is_none() || !by_name::is_env_file(file));
+            // A Log4j file next to the node's file always counts. Other files only do if it is unknown how the node starts.
             let is_log_config = is_sibling && file.contains("log4j");
             let may_be_used_by_unknown_start =
                 node.starts.is_empty() && (is_sibling || is_read_by_packaged_unit(file));
@@ -178,52 +180,8 @@ impl<'d> HostFiles<'d> {
         if by_name::is_read_as_script(node_file) || is_cloud_config(node_file.bytes()) {
             files.push(node_path.to_owned());
         }
-        files.extend(self.possible_ansible_files(node));
-        files
-    }
-
-    /// Returns the Ansible files that may affect a `node` in a role or a template, given that no play is known to deploy it.
-    ///
-    /// These are the neighbouring templates, the files of its role, and the files with variables that any of them uses.
-    fn possible_ansible_files(&self, node: &Node) -> Vec<String> {
-        let node_path = self.opener.reader.sources.name(node.anchor.file);
-        let folder = path::parent(node_path);
-        let role = path::parent(folder);
-        let is_in_role = matches!(path::file_name(folder), "files" | "templates")
-            && self.opener.is_folder(&path::child(role, "tasks"));
-        if !is_in_role && !node_path.ends_with(".j2") {
-            return Vec::new();
-        }
-
-        let mut files = self.opener.files_below(folder);
-        files.retain(|file| file.ends_with(".j2"));
-        if is_in_role {
-            for subfolder in ["defaults", "files", "tasks", "templates", "vars"] {
-                files.extend(self.opener.files_below(&path::child(role, subfolder)));
-            }
-        }
-        files.extend(self.variable_files_used_by(node, &files));
-
-        files.retain(|file| file != node_path && !is_non_server_file(file));
-        files
-    }
-
-    /// Returns the variable files around `node` that are encrypted, or that set a variable which the `users` mention.
-    fn variable_files_used_by(&self, node: &Node, users: &[String]) -> Vec<String> {
-        let code =
-            Vec::from_iter(users.iter().filter_map(|file| self.read_without_comments(file))).join("\n");
-        let used_names: HashSet<&str> = code.split(|c: char| !c.is_alphanumeric() && c != '_').collect();
-        let may_set_used_variable = |line: &str| {
-            line.starts_with("$ANSIBLE_VAULT")
-                || line.split_once(':').is_some_and(|(name, _)| used_names.contains(name))
-        };
-
-        let mut files = Vec::new();
-        for file in self.enclosing_setups(node).flat_map(|setup| &setup.variable_files) {
-            if self.read_without_comments(file).is_some_and(|code| code.lines().any(may_set_used_variable)) {
-                files.push(file.clone());
-            }
-        }
+        let variable_files = self.enclosing_setups(node).flat_map(|setup| &setup.variable_files);
+        files.extend(possible_ansible_files(self.opener, node, variable_files));
         files
     }
 
@@ -245,11 +203,6 @@ impl<'d> HostFiles<'d> {
             );
         }
         files
-    }
-
-    fn read_without_comments(&self, name: &str) -> Option<String> {
-        let file = self.opener.open_file(name).ok()?;
-        Some(comments::blank_comments(name, file.content.as_str()).into_owned())
     }
 
     /// Returns the setups at or above the folder of `node`, nearest first.

@@ -4,4 +4,5 @@ pub(super) mod ansible;
 pub(super) mod host_files;
 mod parts;
 mod paths;
+mod role_files;
 mod starts;

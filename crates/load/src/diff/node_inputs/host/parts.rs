@@ -41,7 +41,9 @@ pub(super) fn add_digests(
     }
 }
 
-/// Adds `part` as the file at `host_path`. If another file may end up at the same path, the new one gets a different title.
+/// Adds `part` as the file at `host_path`, unless the same file is already there.
+///
+/// If another file may end up at the same path, the new one gets a different title.
 pub(super) fn add_file(parts: &mut InputParts, host_path: &str, part: InputPart) {
     let subject = InputSubject::File(FileRoute::Host, host_path.to_owned());
     let default_title = subject.to_string();

@@ -78,6 +78,8 @@ impl<'a> VariableAssignments<'a> {
     }
 
     /// Returns `true` if Compose may get variables from the file at the path `name`, although no known project reads it.
+    ///
+    /// That is so for a file that runs Compose or that such a file may load. Source code, tests and sample env files never count.
     pub(super) fn may_reach_compose(&self, name: &str, content: &[u8], lines: &[CodeLine]) -> bool {
         let file = self.reader.sources.find(name);
         let is_project_file = file.is_some_and(|file| self.project_files.contains(&file));

@@ -1,4 +1,4 @@
-//! Guesses from its words whether a statement in any language runs Compose, and which nodes that affects.
+//! Guesses from its words whether a statement in any language runs Compose, which nodes that affects, and whether it removes volumes.
 
 use super::concerned_nodes::ConcernedNodes;
 use super::projects::CallableProjects;
@@ -8,7 +8,6 @@ use super::wrappers::WrapperScope;
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::PROJECT_NAME_VARIABLE;
 use kraftlint_reading::compose::CommandLine;
-use kraftlint_reading::words::is_listed;
 
 /// The variable that lists the files of a Compose project.
 pub(super) const COMPOSE_FILE: &str = "COMPOSE_FILE";
@@ -25,9 +24,19 @@ const MUTATING_VERBS: [&str; 12] =
     ["cp", "create", "down", "exec", "kill", "pause", "restart", "rm", "run", "scale", "stop", "up"];
 
 /// The commands, options and keys that are followed by a working directory.
-const DIRECTORY_KEYWORDS: &str = "\
-    --project-directory cd chdir cwd dir project_src pushd working-directory working_directory \
-    workingDirectory WorkingDirectory";
+const DIRECTORY_KEYWORDS: [&str; 11] = [
+    "--project-directory",
+    "cd",
+    "chdir",
+    "cwd",
+    "dir",
+    "project_src",
+    "pushd",
+    "working-directory",
+    "working_directory",
+    "workingDirectory",
+    "WorkingDirectory",
+];
 
 /// The maximum number of words that are examined for each call, so that the time stays linear in the length of a line.
 const MAX_WORDS_PER_CALL: usize = 100;
@@ -42,6 +51,7 @@ pub(super) struct ComposeCaller<'c> {
 }
 
 impl<'c> ComposeCaller<'c> {
+    /// Works out from the location and the `lines` of `file` which wrappers it can call, and which project it acts on by default.
     pub(super) fn new(
         projects: &'c CallableProjects<'c>,
         file: &'c str,
@@ -116,6 +126,7 @@ impl<'c> ComposeCaller<'c> {
     fn may_change_nodes(&self, program: &str, arguments: &[&str], is_assignment: bool) -> bool {
         let is_ansible_module =
             matches!(program.rsplit('.').next(), Some("docker_compose" | "docker_compose_v2"));
+        // Neither Ansible's module nor an assignment such as `COMPOSE_FILE=prod.yml` has a verb to judge by.
         if is_ansible_module || PROJECT_VARIABLES.contains(&program) {
             return true;
         }
@@ -153,7 +164,7 @@ impl<'c> ComposeCaller<'c> {
 
     /// Returns the nodes of the project in the folder that `text` makes the working directory, as `cd kafka` does.
     fn nodes_in_entered_folder(&self, text: &str) -> Option<&'c ConcernedNodes> {
-        let folder = split_words(text).skip_while(|word| !is_listed(word, DIRECTORY_KEYWORDS)).nth(1)?;
+        let folder = split_words(text).skip_while(|word| !DIRECTORY_KEYWORDS.contains(word)).nth(1)?;
         self.projects.resolve_path(&self.projects.by_folder, self.file, folder.trim_end_matches('/'))
     }
 }

@@ -12,12 +12,26 @@ use super::statements::split_words;
 use crate::shared::prelude::*;
 use kraftlint_model::storage::disks::{DataDir, Disk};
 use kraftlint_reading::text::HOLE;
-use kraftlint_reading::words::is_listed;
 
 /// The programs, options and functions that delete or move files.
-const DESTRUCTIVE_WORDS: &str = "\
-    --delete -delete Remove-Item del mv rimraf rm rmdir rmSync rmtree RemoveAll shred tmpreaper tmpwatch \
-    truncate umount";
+const DESTRUCTIVE_WORDS: [&str; 16] = [
+    "--delete",
+    "-delete",
+    "Remove-Item",
+    "del",
+    "mv",
+    "rimraf",
+    "rm",
+    "rmdir",
+    "rmSync",
+    "rmtree",
+    "RemoveAll",
+    "shred",
+    "tmpreaper",
+    "tmpwatch",
+    "truncate",
+    "umount",
+];
 
 /// The minimum length of the literal prefix of a pattern. A shorter one, such as `/`, would match too much.
 const MIN_PREFIX_LENGTH: usize = 2;
@@ -46,6 +60,11 @@ struct Owners {
 }
 
 impl Owners {
+    /// Returns `true` if the name is distinctive, or if a common one is all that is `required`.
+    fn is_at_least(&self, required: Specificity) -> bool {
+        self.specificity == Specificity::Distinctive || required == Specificity::Common
+    }
+
     fn add(&mut self, node: &Node, specificity: Specificity) {
         Arc::make_mut(&mut self.nodes).push(node.node_ref);
         self.specificity = self.specificity.max(specificity);
@@ -102,6 +121,7 @@ impl DataNames {
         None
     }
 
+    /// Lists `dir` by its path for the node. If it is in a folder of the host, also lists that, alone and below the project's name.
     fn add_paths(&mut self, model: &Model, node: &Node, dir: &DataDir<'_>) {
         let mut add = |name: String, specificity| self.paths.entry(name).or_default().add(node, specificity);
         // Many containers have a `/data`, so a path as the node sees it is only distinctive if it mentions Kafka.
@@ -128,6 +148,7 @@ impl DataNames {
         }
     }
 
+    /// Lists the volume or claim of `dir` by its full name, and a Compose volume also by `_` and its key.
     fn add_volume(&mut self, node: &Node, dir: &DataDir<'_>) {
         let (Disk::Volume(name) | Disk::Claim(name)) = &dir.disk else { return };
         let name = path::file_name(name);
@@ -149,7 +170,7 @@ impl DataNames {
         }
         for component in word.split('/') {
             if let Some(owners) = self.volume_owners(component)
-                && owners.specificity >= required
+                && owners.is_at_least(required)
             {
                 return Some(owners);
             }
@@ -164,13 +185,14 @@ impl DataNames {
         // The word may be the default in `${DIR:-/srv/kafka}`, which is split at the colon.
         let path = strip_base_folder(word.trim_start_matches('-').trim_end_matches('}'));
         if let Some(owners) = self.owners_of_enclosing_dir(path)
-            && owners.specificity >= required
+            && owners.is_at_least(required)
         {
             return Some(owners);
         }
         if let Some(owners) = self.owners_by_path_suffix(path) {
             return Some(owners);
         }
+        // A folder above the data only counts if common names do, or if it is as specific as `/srv/kafka`.
         let is_absolute_kafka_path = path.starts_with('/') && mentions_kafka(path);
         if accepts_common_names || is_absolute_kafka_path { self.owners_of_dir_below(path) } else { None }
     }
@@ -230,7 +252,7 @@ impl DataNames {
 /// Returns `true` if `statement` contains a command that deletes or moves files, such as `/bin/rm` or `shutil.rmtree`.
 pub(super) fn deletes_or_moves(statement: &str) -> bool {
     let mut programs = split_words(statement).filter_map(|word| word.rsplit(['.', '/', '@']).next());
-    programs.any(|program| is_listed(program, DESTRUCTIVE_WORDS))
+    programs.any(|program| DESTRUCTIVE_WORDS.contains(&program))
 }
 
 /// Returns `data` for `./data`, `../data`, `~/data` and `$PWD/data`.

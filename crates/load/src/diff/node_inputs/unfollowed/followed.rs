@@ -95,6 +95,7 @@ impl FollowedInFile {
     }
 }
 
+/// Returns the files that define or start a node, including the files of its Compose project, but no pipelines.
 fn node_files(sources: &Sources, model: &Model) -> HashSet<FileId> {
     let mut files = HashSet::default();
     for node in &model.nodes {
@@ -112,6 +113,7 @@ fn node_files(sources: &Sources, model: &Model) -> HashSet<FileId> {
     files
 }
 
+/// Returns the 1-based numbers of the lines in each file that set a node's data directories or name a job's claim.
 fn storage_lines(
     sources: &Sources,
     model: &Model,

@@ -25,15 +25,66 @@ use crate::shared::search::source_code;
 use kraftlint_model::diff::unfollowed_lines::{SearchedFile, UnfollowedFiles};
 use kraftlint_model::snapshots;
 use kraftlint_reading::budget::Budget;
-use kraftlint_reading::words::is_listed;
 use search::UnfollowedSearch;
 use tasks::ErasingTasks;
 
 /// The extensions of files that contain no commands: prose, data, media, archives, web pages and Kafka's own files.
-const SKIPPED_EXTENSIONS: &str = "\
-    adoc avro class css csv dockerignore drawio gif gitattributes gitignore gz html ico index ipynb jar jks \
-    jpeg jpg jsonl jsx lock log map md mdx mp4 out p12 parquet pdf png properties rst scss snap snapshot so \
-    sum svg tar tgz timeindex tsv tsx ttf vue webp woff woff2 zip";
+const SKIPPED_EXTENSIONS: [&str; 51] = [
+    "adoc",
+    "avro",
+    "class",
+    "css",
+    "csv",
+    "dockerignore",
+    "drawio",
+    "gif",
+    "gitattributes",
+    "gitignore",
+    "gz",
+    "html",
+    "ico",
+    "index",
+    "ipynb",
+    "jar",
+    "jks",
+    "jpeg",
+    "jpg",
+    "jsonl",
+    "jsx",
+    "lock",
+    "log",
+    "map",
+    "md",
+    "mdx",
+    "mp4",
+    "out",
+    "p12",
+    "parquet",
+    "pdf",
+    "png",
+    "properties",
+    "rst",
+    "scss",
+    "snap",
+    "snapshot",
+    "so",
+    "sum",
+    "svg",
+    "tar",
+    "tgz",
+    "timeindex",
+    "tsv",
+    "tsx",
+    "ttf",
+    "vue",
+    "webp",
+    "woff",
+    "woff2",
+    "zip",
+];
+
+/// The folder in which kraftlint saves the state of a cluster.
+const SAVED_STATE_FOLDER: &str = "kafka-state";
 
 /// The result of [`search_files`].
 #[derive(Default)]
@@ -43,7 +94,7 @@ pub(super) struct UnfollowedOutcome {
     pub(super) doubt: Option<String>,
 }
 
-/// Searches all files that may contain commands for the lines that concern a node.
+/// Searches all files that may contain commands for the lines that concern a node, and for review comments.
 pub(super) fn search_files(
     reader: &Reader<'_>,
     model: &Model,
@@ -90,18 +141,21 @@ fn searchable_files(reader: &Reader<'_>) -> Vec<String> {
     names
 }
 
+/// Returns `false` for documentation, samples, kraftlint's own files, and the [`SKIPPED_EXTENSIONS`].
 fn may_have_commands(file: &str) -> bool {
     let name = path::file_name(file);
     let is_documentation = starts_with_any(name, &["CHANGELOG", "LICENSE", "NOTES", "README"]);
     let is_unused_sample =
         by_name::is_sample(name) && !by_name::is_template(name) && !by_name::has_commands(name);
     let belongs_to_kraftlint = name.trim_start_matches('.').starts_with("kraftlint")
-        || file.split('/').any(|folder| matches!(folder, snapshots::nodes::SNAPSHOT_FOLDER | "kafka-state"));
+        || file
+            .split('/')
+            .any(|folder| matches!(folder, snapshots::nodes::SNAPSHOT_FOLDER | SAVED_STATE_FOLDER));
 
     !is_documentation
         && !is_unused_sample
         && !belongs_to_kraftlint
-        && !is_listed(by_name::extension(file), SKIPPED_EXTENSIONS)
+        && !SKIPPED_EXTENSIONS.contains(&by_name::extension(file))
 }
 
 fn is_unrelated_source_code(reader: &Reader<'_>, file: &str) -> bool {

@@ -46,6 +46,7 @@ impl<'p> CallableProjects<'p> {
         projects
     }
 
+    /// Lists the `nodes` of `project` under each file, folder and name that selects it, and among all nodes.
     fn add(&mut self, project: &'p Deployment, nodes: &[NodeRef]) {
         let folder = project.start_folder.as_ref().unwrap_or(&project.folder);
         let service_files = project.processes.iter().map(|service| service.file);
@@ -53,6 +54,7 @@ impl<'p> CallableProjects<'p> {
             let file = self.reader.sources.name(file);
             add_nodes(&mut self.by_file, file, nodes);
             add_nodes(&mut self.by_name, path::file_name(file), nodes);
+            // A folder selects the project if Compose finds its file without `-f`, or if the project is known to be started there.
             if is_default_file(path::file_name(file)) || project.start_folder.is_some() {
                 add_nodes(&mut self.by_folder, folder, nodes);
             }

@@ -75,6 +75,7 @@ impl<'l> Statement<'l> {
         self.line_count + self.following_lines.iter().take_while(|line| self.has_in_block(line)).count()
     }
 
+    /// Returns `true` if `line` continues the block of this statement. An opening brace on a line of its own does.
     fn has_in_block(&self, line: &CodeLine) -> bool {
         if changes_directory(self.first_line) {
             line.indent >= self.first_line.indent && !changes_directory(line)

@@ -3,18 +3,23 @@
 //! A task is a named part of a file, such as an npm script, a make target or a function.
 
 use super::statements::CodeLine;
-use kraftlint_reading::words::is_listed;
 
 /// The keywords that are followed by the name of another task in the same file.
-const REFERENCE_KEYWORDS: &str = "call dependsOn depends deps extends finalizedBy needs reference";
+const REFERENCE_KEYWORDS: [&str; 8] =
+    ["call", "dependsOn", "depends", "deps", "extends", "finalizedBy", "needs", "reference"];
 
 /// The keywords that precede the name in a function declaration.
-const DECLARATION_KEYWORDS: &str = "async const def export fn func function private public static task void";
+const DECLARATION_KEYWORDS: [&str; 12] = [
+    "async", "const", "def", "export", "fn", "func", "function", "private", "public", "static", "task",
+    "void",
+];
 
 /// The keywords that open a block but do not name a task.
-const STRUCTURAL_KEYWORDS: &str = "\
-    catch cmd cmds command commands dir else except finally for if jobs name node pipeline post run script scripts sh \
-    shell stage stages steps tasks try while";
+const STRUCTURAL_KEYWORDS: [&str; 27] = [
+    "catch", "cmd", "cmds", "command", "commands", "dir", "else", "except", "finally", "for", "if", "jobs",
+    "name", "node", "pipeline", "post", "run", "script", "scripts", "sh", "shell", "stage", "stages",
+    "steps", "tasks", "try", "while",
+];
 
 /// Tracks the tasks that enclose the current line, while a file is read from top to bottom.
 #[derive(Default)]
@@ -58,8 +63,8 @@ pub(super) fn declared_name(line: &str) -> Option<&str> {
 
     // `task reset {` declares a Gradle task, but `task reset` runs one from a Taskfile.
     let is_task_command = first_word == "task" && !line.ends_with('{');
-    if is_listed(first_word, DECLARATION_KEYWORDS) && !is_task_command {
-        return task_words(line).find(|word| !is_listed(word, DECLARATION_KEYWORDS));
+    if DECLARATION_KEYWORDS.contains(&first_word) && !is_task_command {
+        return task_words(line).find(|word| !DECLARATION_KEYWORDS.contains(word));
     }
 
     // A recipe in a justfile may have parameters: `reset env:`.
@@ -78,13 +83,11 @@ pub(super) fn task_words(text: &str) -> impl Iterator<Item = &str> {
 
 /// Returns `true` for a keyword such as `needs`, which is followed by the name of another task in the same file.
 pub(super) fn is_reference_keyword(word: &str) -> bool {
-    is_listed(word, REFERENCE_KEYWORDS)
+    REFERENCE_KEYWORDS.contains(&word)
 }
 
 fn is_keyword(word: &str) -> bool {
-    [STRUCTURAL_KEYWORDS, REFERENCE_KEYWORDS, DECLARATION_KEYWORDS]
-        .iter()
-        .any(|keywords| is_listed(word, keywords))
+    STRUCTURAL_KEYWORDS.contains(&word) || is_reference_keyword(word) || DECLARATION_KEYWORDS.contains(&word)
 }
 
 #[cfg(test)]

@@ -6,12 +6,40 @@ use super::concerned_nodes::ConcernedNodes;
 use super::task_names::{declared_name, is_reference_keyword, task_words};
 use crate::shared::prelude::*;
 use kraftlint_reading::source::is_makefile;
-use kraftlint_reading::words::is_listed;
 
 /// The programs that take the name of a task as an argument.
-const TASK_RUNNERS: &str = "\
-    MAKE bun composer concurrently deno fab gmake gradle gradlew grunt gulp inv invoke just mage make mise npm \
-    npm-run-all nx pdm pipenv pnpm poe rake run-p run-s task turbo yarn";
+const TASK_RUNNERS: [&str; 30] = [
+    "MAKE",
+    "bun",
+    "composer",
+    "concurrently",
+    "deno",
+    "fab",
+    "gmake",
+    "gradle",
+    "gradlew",
+    "grunt",
+    "gulp",
+    "inv",
+    "invoke",
+    "just",
+    "mage",
+    "make",
+    "mise",
+    "npm",
+    "npm-run-all",
+    "nx",
+    "pdm",
+    "pipenv",
+    "pnpm",
+    "poe",
+    "rake",
+    "run-p",
+    "run-s",
+    "task",
+    "turbo",
+    "yarn",
+];
 
 /// The tasks that remove the data of a node, directly or by calling another task.
 #[derive(Default)]
@@ -38,7 +66,7 @@ struct CallContext {
 impl ErasingTasks {
     /// Records that the tasks with these `names` in `file` remove the data of `nodes`, as does the file itself if it is a script.
     ///
-    /// Returns `true` if one of them is new.
+    /// The jobs of a pipeline are skipped, since no command calls them. Returns `true` if one of the tasks is new.
     pub(super) fn add(&mut self, file: &str, names: &[&str], nodes: &ConcernedNodes) -> bool {
         let script_name = is_runnable(file).then(|| path::file_name(file));
         let mut has_new_task = false;
@@ -72,6 +100,7 @@ impl ErasingTasks {
         let lists_prerequisites = body.starts_with(':') && has_make_style_targets(file);
 
         body.split([';', '&', '|']).find_map(|command| {
+            // `npm:reset` is short for `npm run reset` in the arguments of `concurrently`.
             let context = CallContext {
                 follows_runner: command.contains("npm:"),
                 follows_reference: lists_prerequisites,
@@ -89,6 +118,7 @@ impl ErasingTasks {
                 let is_call = if is_script {
                     may_refer_to_script(word, &task.file) && !handles_script_without_running(command)
                 } else {
+                    // Within its own file, a task needs no runner: `reset`, `needs: reset` and `reset()` all call it.
                     let is_in_call_position =
                         position == 0 || context.follows_reference || command.contains(&format!("{name}("));
                     let is_local_call = task.file == file && is_in_call_position;
@@ -98,7 +128,7 @@ impl ErasingTasks {
                     return Some(task);
                 }
             }
-            context.follows_runner |= is_listed(name, TASK_RUNNERS);
+            context.follows_runner |= TASK_RUNNERS.contains(&name);
             context.follows_reference |= is_reference_keyword(name);
         }
         None
@@ -117,6 +147,7 @@ fn has_make_style_targets(file: &str) -> bool {
 
 /// Returns `true` if a command can run `file` as a whole, unlike a file of tasks such as a `Makefile`.
 fn is_runnable(file: &str) -> bool {
+    // A name such as `Jenkinsfile` or `justfile` belongs to a file of tasks.
     let is_shell_script = by_name::has_shell_script_name(file) && !file.ends_with("file");
     is_shell_script || by_name::is_windows_script(file) || by_name::is_source_code(file)
 }

@@ -36,7 +36,7 @@ const REFERENCE_FORMS: [Delimiters; 9] = [
 pub(super) struct VariableValues(HashMap<String, String>);
 
 impl VariableValues {
-    /// Records the value that `line` assigns, if it is an assignment.
+    /// Records the value that `line` assigns, if it is an assignment. A value that is too long is replaced by a placeholder.
     pub(super) fn record_assignment(&mut self, line: &str) {
         let Some((name, value)) = parse_assignment(line) else { return };
         let value =
@@ -50,6 +50,8 @@ impl VariableValues {
     }
 
     /// Returns `line` with each reference replaced by its value in `self`, or else in `fallback`. Other references are kept.
+    ///
+    /// Once the line has grown by more than [`MAX_VALUE_LENGTH`], a placeholder is inserted in place of each value.
     pub(super) fn substitute(&self, line: &str, fallback: &VariableValues) -> String {
         let mut output = String::new();
         let mut rest = line;
