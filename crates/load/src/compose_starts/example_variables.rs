@@ -2,10 +2,9 @@
 //!
 //! `--strict` and comparisons do not use the values of examples. Their summary names the file to copy.
 
-use crate::shared::files::examples::{
-    as_dotenv_example, find_example_file, lacks_env_file, variable_at_start,
-};
+use crate::shared::files::examples::{as_dotenv_example, find_example_file, lacks_env_file};
 use crate::shared::prelude::*;
+use crate::shared::search::variable_references::variable_at_start;
 use kraftlint_reading::dotenv;
 use kraftlint_reading::text::HOLE;
 

@@ -3,8 +3,8 @@
 //! If `host1/.env.example` and `host2/.env.example` both have `NODE_ID=1`, each host is meant to fill in its own value.
 
 use super::nodes;
-use crate::shared::files::examples::variable_at_start;
 use crate::shared::prelude::*;
+use crate::shared::search::variable_references::variable_at_start;
 use kraftlint_model::{DeploymentRef, LoadedModel};
 
 /// One host runs at most a controller and a broker. A project with more nodes is a whole cluster.

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use super::servers::ServerFiles;
 use crate::select::discover::FoundFiles;
+use crate::shared::files::path_suffix::count_matching_path_suffix;
 use crate::shared::prelude::*;
-use crate::shared::properties::same_node::count_matching_path_suffix;
 use kraftlint_reading::text::HOLE;
 
 /// The indices in [`ServerFiles::all`] of the files with each file name, in ascending order.

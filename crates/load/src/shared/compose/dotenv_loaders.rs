@@ -1,6 +1,6 @@
 //! Finds the files that may load a `.env` for their commands, even where the parsed commands do not show it.
 //!
-//! This is a text search, which rather reports too many files than too few.
+//! This is a text search, which errs on the side of reporting too many files.
 
 use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
@@ -28,12 +28,12 @@ pub(crate) struct DotenvLoader {
 
 impl DotenvLoaders {
     pub(crate) fn find(reader: &Reader<'_>) -> DotenvLoaders {
-        let may_load = |name: &str| {
+        let may_have_commands = |name: &str| {
             by_name::has_commands(name)
                 || by_name::FOLDER_VARIABLE_FILES.contains(&name)
                 || name.ends_with(".md")
         };
-        let mut paths = reader.files.listed(&may_load);
+        let mut paths = reader.files.listed(&may_have_commands);
         paths.extend(reader.calls.iter().map(|calls| reader.sources.name(calls.routine.file).to_owned()));
 
         let mut loaders = Vec::new();

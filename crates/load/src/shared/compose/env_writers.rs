@@ -23,16 +23,18 @@ fn may_write_file(line: &str) -> bool {
 /// Returns `true` if a line writes to `.env`, or declares `.env` as a make target.
 fn writes_dotenv(line: &str) -> bool {
     let is_dotenv = |word: &str| path::file_name(word) == ".env";
-    let is_redirected = line.split('>').skip(1).any(|rest| words(rest).next().is_some_and(is_dotenv));
+    let is_redirected =
+        line.split('>').skip(1).any(|rest| split_shell_words(rest).next().is_some_and(is_dotenv));
     let is_copied = line.split(['&', '|', ';']).any(|command| {
-        contains_any(command, &WRITING_COMMANDS) && words(command).next_back().is_some_and(is_dotenv)
+        contains_any(command, &WRITING_COMMANDS)
+            && split_shell_words(command).next_back().is_some_and(is_dotenv)
     });
     is_redirected || is_copied || line.starts_with(".env:")
 }
 
 /// Returns `true` for a line such as `echo TAG=1 >> .env`, also in the recipe of a makefile.
 fn prints_assignment(line: &str) -> bool {
-    let mut words = words(line.trim_start_matches(['\t', '@']));
+    let mut words = split_shell_words(line.trim_start_matches(['\t', '@']));
     matches!(words.next(), Some("echo" | "printf")) && words.next().is_some_and(|word| word.contains('='))
 }
 
@@ -61,7 +63,7 @@ impl WrittenVariables {
         written.add_assignments(code.as_str());
 
         // An env file such as `.env.example` is looked up next to the script, and then in each parent folder.
-        for word in distinct(words(code.as_str()).filter(|word| by_name::is_env_file(word))) {
+        for word in distinct(split_shell_words(code.as_str()).filter(|word| by_name::is_env_file(word))) {
             let mut paths =
                 path::folders_above(reader.sources.name(file)).map(|folder| path::join(folder, word));
             let Some(content) = paths.find_map(|path| reader.content(&path).ok()) else { continue };
@@ -72,7 +74,7 @@ impl WrittenVariables {
     }
 
     fn add_assignments(&mut self, text: &str) {
-        for (before, value) in words(text).filter_map(|word| word.split_once('=')) {
+        for (before, value) in split_shell_words(text).filter_map(|word| word.split_once('=')) {
             let name = before.rsplit(|c| !is_variable_name_char(c)).next().unwrap_or_default();
             self.values_by_name.entry(name.to_owned()).or_default().push(value.to_owned());
         }
@@ -96,6 +98,6 @@ impl WrittenVariables {
 }
 
 /// Splits shell code at whitespace, quotes, redirections, semicolons and parentheses.
-fn words(text: &str) -> impl DoubleEndedIterator<Item = &str> {
+fn split_shell_words(text: &str) -> impl DoubleEndedIterator<Item = &str> {
     text.split(|c: char| c.is_whitespace() || "\"'<>;()".contains(c)).filter(|word| !word.is_empty())
 }

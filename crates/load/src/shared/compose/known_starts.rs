@@ -66,6 +66,7 @@ fn may_get_profiles_indirectly(reader: &Reader<'_>, file: FileId) -> bool {
         || WrittenVariables::find(reader, file).is_some_and(|written| written.contains(PROFILES_VARIABLE))
 }
 
+/// Returns `true` if `action` may activate a profile, with `--profile` or through `COMPOSE_PROFILES`.
 fn may_pass_profiles(action: &RoutineAction) -> bool {
     match action {
         RoutineAction::Compose(call) => {
@@ -115,16 +116,19 @@ fn to_up_call(
         return None;
     }
 
+    // An unread variable, a named service or an env file may enable a profile. For a guessed project, that cannot be ruled out either.
+    let may_have_profiles = is_guess
+        || call.variables.may_have_others()
+        || call.arguments.iter().any(|word| may_be_service(project, &word.text))
+        || project.env_files.iter().any(|file| reader.code_contains(*file, &[PROFILES_VARIABLE]));
+
     Some(ComposeUpCall {
         deployment,
         span: call.span,
         verb: call.verb.clone(),
         is_stack: call.is_stack(),
         scaled: scale_arguments(&call.arguments),
-        may_have_profiles: is_guess
-            || call.variables.may_have_others()
-            || call.arguments.iter().any(|word| may_be_service(project, &word.text))
-            || project.env_files.iter().any(|file| reader.code_contains(*file, &[PROFILES_VARIABLE])),
+        may_have_profiles,
     })
 }
 

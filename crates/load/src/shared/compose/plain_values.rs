@@ -59,10 +59,9 @@ pub(crate) fn variable_usages(
         let code = reader.code(*file);
         for (name, range) in find_compose_references(code.as_str()) {
             let written = code.as_str().get(range.clone()).unwrap_or_default();
-            let after_name = written.split_once(name).map_or("", |(_, rest)| rest);
             let source = if in_env_files.contains(name) {
                 PlainValueSource::EnvFile
-            } else if after_name.trim_start_matches(':').starts_with('-') {
+            } else if has_default(written, name) {
                 PlainValueSource::Default
             } else {
                 PlainValueSource::Nowhere
@@ -72,6 +71,11 @@ pub(crate) fn variable_usages(
     }
     usages.retain(|usage| reader.options.compose.env.iter().all(|(given, _)| *given != usage.name));
     usages
+}
+
+/// Returns `true` if the `reference` to the variable `name` has the form `${NAME:-default}` or `${NAME-default}`.
+fn has_default(reference: &str, name: &str) -> bool {
+    reference.split_once(name).is_some_and(|(_, rest)| rest.trim_start_matches(':').starts_with('-'))
 }
 
 /// What a start command does to a plain value. `file` is the name of the file that contains the command.
@@ -95,6 +99,8 @@ enum Effect<'s> {
 
 impl Effect<'_> {
     /// Returns a rank that is lowest for the effect that leaves a finding most severe.
+    ///
+    /// `is_probably_used` means that the plain value is assumed to be used somewhere, even if a command replaces it.
     fn rank(&self, is_probably_used: bool) -> u8 {
         match self {
             Effect::Keeps => 0,
@@ -150,6 +156,7 @@ impl<'r> CallIndex<'r> {
         }
     }
 
+    /// Indexes `call`. If it loads a missing `.env`, also records the variables that its file may write there.
     fn add_call(&mut self, reader: &Reader<'_>, call: &'r ComposeCall) {
         self.by_place.insert(call.environment.place, call);
         if call.variables.lacks_project_env_file {
@@ -163,7 +170,7 @@ impl<'r> CallIndex<'r> {
     fn may_create_value(&self, sources: &Sources, call: &ComposeCall, usage: &VariableInCompose) -> bool {
         let Some(Some(written)) = self.written_by_file.get(&call.span.file) else { return false };
         call.variables.lacks_project_env_file
-            && written.may_change(&usage.name, |value| is_default(sources, usage, value))
+            && written.may_change(&usage.name, |value| equals_default(sources, usage, value))
     }
 
     /// Returns the file of a command that overrides the variable, if `call` only gets it as a default, as from `NAME ?= value` in make.
@@ -188,6 +195,8 @@ pub(crate) struct KnownStarts<'s> {
 
 impl<'s> KnownStarts<'s> {
     /// Adds `start` if it is a proven call in a script, or a command that a guide describes. Other starts are ignored.
+    ///
+    /// Also records whether `start` comes from the user's own options.
     pub(crate) fn add(&mut self, start: &'s ComposeStart, index: &CallIndex<'s>) {
         self.is_chosen_by_user |= start.evidence == StartEvidence::User;
         match start.verb_span {
@@ -199,7 +208,7 @@ impl<'s> KnownStarts<'s> {
         }
     }
 
-    /// Returns `true` if any of the commands may set a variable.
+    /// Returns `true` if any of the commands may set a variable, unless the user has named the compose files.
     pub(crate) fn may_set_variables(&self) -> bool {
         let may_set =
             |call: &&ComposeCall| !call.variables.by_name.is_empty() || call.variables.may_have_others();
@@ -305,13 +314,13 @@ fn is_plain_value(
         CommandVariable::MayBeLoaded(file) => is_project_env_file(file),
         _ => {
             usage.source == PlainValueSource::Default
-                && value.known_value().is_some_and(|value| is_default(sources, usage, value))
+                && value.known_value().is_some_and(|value| equals_default(sources, usage, value))
         }
     }
 }
 
 /// Returns `true` if `usage` is written as `${NAME:-value}` or `${NAME-value}`.
-fn is_default(sources: &Sources, usage: &VariableInCompose, value: &str) -> bool {
+fn equals_default(sources: &Sources, usage: &VariableInCompose, value: &str) -> bool {
     sources.text(usage.place).ends_with(&format!("-{value}}}"))
 }
 

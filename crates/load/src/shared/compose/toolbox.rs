@@ -6,6 +6,7 @@ use kraftlint_knowledge::image::ImageFacts;
 /// Returns `true` if a service without server settings only exists to run command-line tools.
 ///
 /// Such a service has a profile, so a plain `up` does not start it. It publishes no ports, and no other service depends on it.
+/// It also has no command, unread variables or mounted configuration file, any of which could configure a server.
 pub(crate) fn is_toolbox(deployment: &Deployment, process: &Process, image: &ImageFacts) -> bool {
     if process.workload().profiles.is_empty() || !process.instance.ports.is_empty() {
         return false;

@@ -66,6 +66,7 @@ impl SecretDigest {
     }
 }
 
+/// Hashes `value` with fixed keys, so that equal values in two revisions have equal digests.
 pub(crate) fn digest(value: impl Hash) -> u64 {
     let mut hasher = DefaultHasher::new();
     value.hash(&mut hasher);

@@ -1,4 +1,4 @@
-//! Finds example files such as `.env.example`, which are committed in place of a file that each user creates.
+//! Finds example files such as `.env.example`, which stand in for a file that each user creates, and the Compose projects that need one.
 
 use super::reader::Reader;
 use kraftlint_model::{Deployment, Platform};
@@ -11,6 +11,7 @@ pub(crate) fn find_example_file(files: &dyn Files, file: &str) -> Option<String>
     let (folder, name) = (path::parent(file), path::file_name(file));
     let (stem, extension) = name.rsplit_once('.').unwrap_or((name, ""));
     let without_dot = name.trim_start_matches('.');
+    // Each word is tried in several positions, as in `.env.example`, `example.env`, `server.example.properties` and `env.example`.
     let names = by_name::SAMPLE_WORDS.iter().chain(&["default"]).flat_map(|word| {
         [
             [name, ".", word].concat(),
@@ -44,10 +45,4 @@ pub(crate) fn lacks_env_file(project: &Deployment) -> bool {
     matches!(project.platform, Platform::Compose)
         && project.env_files.is_empty()
         && !project.problems.iter().any(|problem| matches!(problem, ComposeProblem::UnreadInput(_)))
-}
-
-/// Returns the variable name at the start of `${NAME}`, `${NAME:?error}` or `$NAME`, or an empty string for any other text.
-pub(crate) fn variable_at_start(written: &str) -> &str {
-    let rest = written.strip_prefix('$').unwrap_or_default().trim_start_matches('{');
-    rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next().unwrap_or_default()
 }

@@ -1,4 +1,4 @@
-//! Collects notes and problems about the files themselves, from all phases of loading.
+//! Collects notes and problems about the files themselves, from all phases of loading, and records the input that limits leave out.
 
 use kraftlint_model::UnreadDeployment;
 use kraftlint_model::files::note::FileNote;

@@ -140,7 +140,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Returns the content of a file without adding it to the sources.
+    /// Returns the content of a file without adding it to the sources. A newly read file is recorded if it is full of NUL bytes.
     pub(crate) fn content(&self, name: &str) -> Result<FileContent, ReadError> {
         match (self.sources.find(name), self.searched_sources.borrow().get(name)) {
             (Some(file), _) => Ok(self.sources.file(file).content().clone()),
@@ -300,7 +300,7 @@ impl<'a> Reader<'a> {
         Some(Text::literal(text, Span::new(file, 0..text.len()), ValueEncoding::default()))
     }
 
-    /// Opens and parses the property file `name`.
+    /// Opens and parses the property file `name`. Fails if it cannot be read or is full of NUL bytes.
     pub(crate) fn open_properties(&mut self, name: &str) -> Result<(FileId, Arc<Properties>), ReadError> {
         // A symbolic link is opened under the name of its target, so that both count as one file.
         let target = self.files.target(name);

@@ -66,7 +66,14 @@ pub(super) enum FirewallEntryKind {
     Policy,
 }
 
-/// Which configuration of firewalld a command changes.
+impl FirewallEntryKind {
+    /// Returns `true` if the entry assigns connections to its zone, instead of allowing or blocking them.
+    pub(super) fn is_zone_binding(self) -> bool {
+        matches!(self, FirewallEntryKind::Source | FirewallEntryKind::Interface)
+    }
+}
+
+/// Which configuration of firewalld a command changes. ufw has only one, so its entries use `Both`.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum FirewalldStore {
     Runtime,
@@ -114,6 +121,7 @@ impl FirewallChange {
         }
     }
 
+    /// Returns `true` if the change adds one of ufw's entries for outgoing connections.
     pub(crate) fn is_outgoing(&self) -> bool {
         matches!(self, FirewallChange::Add(entry) if entry.zone == OUTGOING)
     }

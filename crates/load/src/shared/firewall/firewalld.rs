@@ -237,6 +237,7 @@ impl Invocation<'_> {
             ZoneSetting::Interface if value != "lo" => {
                 self.add_entry(key, FirewallEntryKind::Interface, vec![allow_all.uncertain()])
             }
+            // Other protocols, such as `udp`, and the loopback interface do not affect TCP connections between machines.
             ZoneSetting::Protocol | ZoneSetting::Interface => FirewallChange::none(),
             ZoneSetting::Target => {
                 let rule = match value {

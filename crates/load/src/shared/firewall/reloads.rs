@@ -2,7 +2,7 @@
 //!
 //! A reload of firewalld activates the permanent rules added before it, and drops the runtime rules that were not saved.
 
-use super::changes::{FirewallChange, FirewallEntry, FirewallEntryKind, FirewallStep, FirewalldStore};
+use super::changes::{FirewallChange, FirewallEntry, FirewallStep, FirewalldStore};
 use kraftlint_model::network::firewall::{
     FirewallAction, FirewallManager, FirewallRule, IneffectiveRuleReason,
 };
@@ -25,6 +25,7 @@ pub(crate) fn apply_reloads(steps: &mut [FirewallStep], is_final: bool) {
                 later.load_permanent = true
             }
             FirewallChange::Save => later.drop_runtime = false,
+            // A disabled firewall keeps running until the next reboot.
             FirewallChange::Disable if later.reboot => step.change = FirewallChange::Stop,
             FirewallChange::Add(entry) | FirewallChange::Remove(entry) => match entry.store {
                 FirewalldStore::Runtime if later.drop_runtime => deactivate(step),
@@ -52,7 +53,7 @@ fn deactivate(step: &mut FirewallStep) {
     let mut ineffective_rules = Vec::new();
     // Assigning a source or an interface to a zone only opens ports by itself if the zone is `trusted`.
     if let FirewallChange::Add(FirewallEntry { rules, kind, zone, .. }) = &step.change
-        && (*kind >= FirewallEntryKind::First || zone == "trusted")
+        && (!kind.is_zone_binding() || zone == "trusted")
     {
         let opening = rules.iter().filter(|rule| rule.allows());
         ineffective_rules.extend(opening.map(|rule| FirewallRule {
@@ -63,6 +64,7 @@ fn deactivate(step: &mut FirewallStep) {
     step.change = FirewallChange::AddUntracked(ineffective_rules);
 }
 
+/// Makes the rules that `step` adds uncertain. A removal is treated as a step that may not run instead.
 fn mark_uncertain(step: &mut FirewallStep) {
     match &mut step.change {
         FirewallChange::Add(entry) => entry.rules.iter_mut().for_each(|rule| rule.is_certain = false),

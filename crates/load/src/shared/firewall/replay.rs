@@ -33,7 +33,7 @@ pub(crate) fn final_firewalls(steps: &[FirewallStep]) -> Vec<Firewall> {
 /// The state of one firewall after the steps so far.
 #[derive(Default)]
 struct FirewallState {
-    /// An unconditional step turns the firewall on or uses it. If none does, a rule's condition is probably that of the whole firewall.
+    /// An unconditional step turns the firewall on or uses it.
     is_always_on: bool,
     /// The step that turns the firewall on, or else the first that needs it to be running.
     started_at: Option<Span>,
@@ -66,6 +66,7 @@ impl FirewallState {
             FirewallChange::Remove(entry) => self.remove(entry, step),
             FirewallChange::Reset => self.reset(step),
             FirewallChange::AddUntracked(rules) => self.untracked_rules.extend_from_slice(rules),
+            // `apply_reloads` has already taken these into account.
             FirewallChange::Disable
             | FirewallChange::Reboot
             | FirewallChange::Reload
@@ -73,21 +74,24 @@ impl FirewallState {
         }
     }
 
+    /// Returns the zone and key of `entry`. An entry without a zone belongs to the current default zone.
     fn id_of(&self, entry: &FirewallEntry) -> EntryId {
         let zone = if entry.zone.is_empty() { &self.default_zone } else { &entry.zone };
         EntryId { zone: zone.clone(), key: entry.key.clone() }
     }
 
+    /// Stores `entry`, or merges it into the entry with the same zone and key. The rules of a conditional step may become uncertain.
     fn add(&mut self, entry: &FirewallEntry, step: &FirewallStep) {
         let mut rules = entry.rules.clone();
-        if step.is_conditional && (self.is_always_on || step.change.may_close_ports()) {
+        // If the whole firewall is conditional, an allowing rule is assumed to have the same condition, and so stays certain.
+        let shares_condition_of_firewall = || !self.is_always_on && !step.change.may_close_ports();
+        if step.is_conditional && !shares_condition_of_firewall() {
             rules.iter_mut().for_each(|rule| rule.is_certain = false);
         }
 
         let id = self.id_of(entry);
         let existing = self.index.get(&id).and_then(|position| self.entries.get_mut(*position));
-        // Two keys with unknown parts may differ, although they look the same.
-        match existing.filter(|existing| !existing.rules.is_empty() && !existing.key.as_str().has_hole()) {
+        match existing.filter(|existing| can_be_updated(existing)) {
             None => {
                 self.index.insert(id.clone(), self.entries.len());
                 self.entries.push(FirewallEntry { zone: id.zone, rules, ..entry.clone() });
@@ -104,6 +108,8 @@ impl FirewallState {
     }
 
     /// Removes the ports of `entry` from the rules with the same action. If the step may not run, those rules only become uncertain.
+    ///
+    /// Ports that are certainly closed again are kept in `untracked_rules`, as is the possible effect of removing an unknown entry.
     fn remove(&mut self, entry: &FirewallEntry, step: &FirewallStep) {
         // It is unknown which entry the step removes.
         if entry.key.as_str().has_hole() || entry.zone.as_str().has_hole() {
@@ -141,6 +147,8 @@ impl FirewallState {
     }
 
     /// Removes the rules of all entries, as `ufw reset` does. A rule that the step may not affect only becomes uncertain.
+    ///
+    /// Incoming ports that are certainly closed again are kept in `untracked_rules`, so that a finding can explain why.
     fn reset(&mut self, step: &FirewallStep) {
         for (_, position) in self.index.drain() {
             let Some(entry) = self.entries.get_mut(position) else { continue };
@@ -194,6 +202,13 @@ impl FirewallState {
         incoming.push(FirewallRule::for_all(FirewallAction::DenyByDefault, started_at));
         Some(Firewall { manager, incoming, outgoing })
     }
+}
+
+/// Returns `true` if adding an entry with the same zone and key changes `existing`, instead of creating a new entry.
+fn can_be_updated(existing: &FirewallEntry) -> bool {
+    let is_removed = existing.rules.is_empty();
+    // Two keys with unknown parts may differ, although they look the same.
+    !is_removed && !existing.key.as_str().has_hole()
 }
 
 /// Sorts entries by kind. Among those that were prepended, the newest comes first.

@@ -22,6 +22,7 @@ pub(super) fn add_rich_rule(
     } else if words.has_any(&["reject", "drop"]) {
         (FirewallAction::Deny, FirewallEntryKind::First)
     } else if text.has_hole() || words.0.len() < 2 {
+        // The action may be in an unknown part, or the text is too short to be a whole rule.
         return FirewallChange::unknown(place);
     } else {
         // The rule only logs or marks packets, for example.
@@ -40,11 +41,14 @@ pub(super) fn add_rich_rule(
     );
     rule.is_certain &= !text.has_hole();
 
+    // A rule names either ports, as in `port port=9093`, or a service, as in `service name=kafka`.
     let ports = words.value("port=").or(words.value("name=")).unwrap_or_default();
+    // firewalld refuses a rule with an address unless it also has `family=ipv4` or `family=ipv6`.
     let lacks_family = words.value("address=").is_some() && words.value("family=").is_none();
     if !text.has_hole() && (lacks_family || has_invalid_port_syntax(ports, protocol)) {
         return FirewallChange::AddUntracked(ineffective_rules(ports, &rule, IneffectiveRuleReason::Refused));
     }
+    // A node connects from a random port, so a rule for a source port does not match.
     if words.has_any(&["source-port"]) {
         return FirewallChange::AddUntracked(ineffective_rules(
             ports,

@@ -46,6 +46,7 @@ pub(super) fn task_changes(option: TaskOptions<'_>, place: Span) -> Vec<Firewall
         ("1", "" | "zero") | ("0", "first-ipv4") => UfwOperation::Prepend,
         _ => UfwOperation::Insert,
     };
+    // With `delete: "{{ unknown }}"`, the task may add the rule or delete it.
     if delete.as_str().has_hole() {
         changes.push(FirewallChange::unknown(place));
     }
@@ -88,6 +89,7 @@ fn default_policy_change(verb: &str, direction: &str, place: Span) -> Option<Fir
     let rule = match parse_action(verb) {
         Some(FirewallAction::Deny) => FirewallRule::for_all(FirewallAction::DenyByDefault, place),
         Some(_) if !direction.has_hole() => FirewallRule::for_all(FirewallAction::Allow, place),
+        // The verb or the direction is unknown, so the command may or may not allow incoming connections.
         _ => FirewallRule::for_all(FirewallAction::Allow, place).uncertain(),
     };
     Some(FirewallChange::Add(FirewallEntry {

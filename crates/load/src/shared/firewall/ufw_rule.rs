@@ -99,6 +99,7 @@ impl<'p> UfwRule<'p> {
                 _ => return None,
             }
         }
+        // The long form needs `from`, `to` or an interface.
         if side.is_none() && self.interface.is_empty() {
             return None;
         }
@@ -127,6 +128,7 @@ impl<'p> UfwRule<'p> {
             return vec![FirewallChange::AddUntracked(rules)];
         }
 
+        // It is unknown which interface and source port a connection uses, so a rule that is limited to some may not match.
         let includes_tcp = is_any(self.protocol) || self.protocol == "tcp";
         rule.is_certain &= self.interface.is_empty() && is_any(self.source_ports) && includes_tcp;
         let rules = rules_for_ports(self.ports, &rule);
@@ -142,17 +144,14 @@ impl<'p> UfwRule<'p> {
     /// Returns `true` if ufw rejects the destination ports, such as `9092-9094`, or a list without a protocol.
     fn has_invalid_ports(&self) -> bool {
         if !is_port_list(self.ports) {
+            // A name is an application profile. `9092/tcp` is refused here, because the protocol is a separate part.
             return self.ports.split_once('/').is_some_and(|(ports, _)| is_port_list(ports));
         }
-        let number = |text: &str| text.parse::<u16>().ok().filter(|port| *port > 0);
-        let is_valid = |part: &str| match part.split_once(':') {
-            Some((first, last)) => number(first).is_some() && number(first) < number(last),
-            None => number(part).is_some(),
-        };
 
         // A list or range of ports needs an explicit protocol.
         let max_separators = if is_any(self.protocol) { 0 } else { MAX_PORTS - 1 };
-        self.ports.matches([',', ':']).count() > max_separators || !self.ports.split(',').all(is_valid)
+        self.ports.matches([',', ':']).count() > max_separators
+            || !self.ports.split(',').all(is_valid_port_or_range)
     }
 
     /// Returns the key that identifies the rule. It omits the action, because ufw treats rules that only differ in that as the same.
@@ -162,6 +161,13 @@ impl<'p> UfwRule<'p> {
         let parts = [self.interface, self.protocol, &source, self.source_ports, &target, self.ports];
         parts.map(|part| if is_any(part) { "any" } else { part }).join(" ")
     }
+}
+
+/// Returns `true` for a port such as `9092`, or an ascending range such as `9092:9094`.
+fn is_valid_port_or_range(text: &str) -> bool {
+    let parse_port = |text: &str| text.parse::<u16>().ok().filter(|port| *port > 0);
+    let Some((first, last)) = text.split_once(':') else { return parse_port(text).is_some() };
+    matches!((parse_port(first), parse_port(last)), (Some(first), Some(last)) if first < last)
 }
 
 fn is_any(part: &str) -> bool {

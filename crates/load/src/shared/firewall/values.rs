@@ -26,7 +26,9 @@ pub(super) fn rules_for_ports(written: &str, rule: &FirewallRule) -> Vec<Firewal
     rules
 }
 
-/// Returns `true` if a rule for the named `service` may open or close a Kafka port. In doubt, the port is assumed to be open.
+/// Returns `true` if a rule for the named `service` may open or close a Kafka port.
+///
+/// Any unfamiliar service may open one. A service is only assumed to close one if its name suggests Kafka or is partly unknown.
 fn may_affect_kafka(service: &str, rule: &FirewallRule) -> bool {
     if rule.allows() {
         return !NON_KAFKA_SERVICES.iter().any(|name| service.starts_with(name));

@@ -2,7 +2,7 @@
 //!
 //! A connection gets the zone of its source address, or else that of its network interface, or else the default zone.
 
-use super::changes::{FirewallChange, FirewallEntry, FirewallEntryKind};
+use super::changes::{FirewallChange, FirewallEntry};
 use crate::shared::prelude::*;
 use kraftlint_model::network::firewall::{FirewallAction, FirewallRule};
 
@@ -15,10 +15,11 @@ const MAX_RULES: usize = 20_000;
 /// Returns the rules for incoming connections, in the order in which they are tried.
 ///
 /// The `entries` must be sorted by kind. `start_place` is where the firewall is turned on.
+/// If the bindings produce more than [`MAX_RULES`] rules, the result only says that any port may be open or closed.
 pub(super) fn flatten(entries: &[FirewallEntry], default_zone: &str, start_place: Span) -> Vec<FirewallRule> {
-    // A binding assigns a source address or an interface to a zone.
+    // A binding assigns a source address or an interface to a zone. Sorting by kind puts the bindings first.
     let (bindings, zone_entries) =
-        entries.split_at(entries.partition_point(|entry| entry.kind < FirewallEntryKind::First));
+        entries.split_at(entries.partition_point(|entry| entry.kind.is_zone_binding()));
     let mut zones: HashMap<&str, Vec<FirewallRule>> = HashMap::default();
     for entry in zone_entries {
         zones.entry(&entry.zone).or_default().extend_from_slice(&entry.rules);
@@ -28,16 +29,18 @@ pub(super) fn flatten(entries: &[FirewallEntry], default_zone: &str, start_place
 
     let mut rules = Vec::new();
     for binding in bindings.iter().filter(|binding| binding.zone != default_zone) {
-        for callers in &binding.rules {
+        for bound_callers in &binding.rules {
             rules.extend(
-                rules_of_zone(&binding.zone, callers.place).map(|rule| limit_to_binding(rule, callers)),
+                rules_of_zone(&binding.zone, bound_callers.place)
+                    .map(|rule| limit_to_binding(rule, bound_callers)),
             );
 
-            // Up to firewalld 0.9, most zones could pass unmatched connections on to the next zone.
-            let is_certain = callers.is_certain && matches!(binding.zone.as_str(), "block" | "drop");
-            rules.push(FirewallRule { action: FirewallAction::Deny, is_certain, ..callers.clone() });
+            // The zone blocks the remaining connections from these callers. That is only certain for `block` and `drop`: up to
+            // firewalld 0.9, other zones could pass them on to the next zone.
+            let is_certain = bound_callers.is_certain && matches!(binding.zone.as_str(), "block" | "drop");
+            rules.push(FirewallRule { action: FirewallAction::Deny, is_certain, ..bound_callers.clone() });
             if rules.len() > MAX_RULES {
-                return FirewallChange::unknown(callers.place).added_rules().to_vec();
+                return FirewallChange::unknown(bound_callers.place).added_rules().to_vec();
             }
         }
     }

@@ -120,6 +120,7 @@ impl<'c> AddedFiles<'c> {
 
         let MountSource::Bind(written, source) = &copy.source else { return Some(copy.clone()) };
         let file = match source {
+            // `COPY conf /etc/kafka` only provides the files that are in `conf` and not ignored.
             Some(folder) if self.files.kind(folder) == Kind::Directory => {
                 return self.is_in_context(&copy.host_path(path)?).then(|| copy.clone());
             }
@@ -130,6 +131,7 @@ impl<'c> AddedFiles<'c> {
                 }
                 file.clone()
             }
+            // `COPY conf/*.sh /opt/` can be traced to one file, but `COPY */*.sh /opt/` cannot.
             None if matches_glob && !path::parent(written.as_str()).contains('*') => {
                 self.file_next_to_glob(written.as_str(), name)?
             }

@@ -1,6 +1,8 @@
 //! Tracks the commands in a container that copy whole folders or unpack archives, such as `cp -r /mnt/config/* /etc/kafka`.
 //!
 //! The copied files are not listed. Instead, a path is traced back through the copies when it is needed.
+//! A file becomes unknown if it may be replaced from a folder that is not in the project, or from an archive. In the build, only the user's
+//! own archives have that effect.
 
 use super::container_files::AddedFiles;
 use crate::shared::prelude::*;
@@ -45,6 +47,8 @@ pub(super) enum ContainerPhase {
 
 impl<'c> CopiedFolders<'c> {
     /// Records the folders that `command` copies, and makes `disk` forget the files that they overwrite.
+    ///
+    /// After [`MAX_COPIES`] copies, `disk` forgets all files instead.
     pub(super) fn record(
         &mut self,
         command: &Command,

@@ -5,6 +5,8 @@ use kraftlint_knowledge::image::dockerfile::{self, BuiltImage};
 use kraftlint_reading::compose::ServiceBuild;
 
 /// Reads the image that `build` describes. Also returns the id of the Dockerfile, unless it is written inline.
+///
+/// The comments of the Dockerfile are logged if one of them may be a directive for kraftlint.
 pub(crate) fn read(reader: &mut Reader<'_>, build: &ServiceBuild) -> Option<(BuiltImage, Option<FileId>)> {
     let files = reader.files;
     let is_folder = |path: &str| files.kind(path) == Kind::Directory;
@@ -14,7 +16,6 @@ pub(crate) fn read(reader: &mut Reader<'_>, build: &ServiceBuild) -> Option<(Bui
 
     let file = reader.open(&resolve_spelling(files, build.dockerfile_path()?)).ok()?;
     let source = reader.sources.file(file);
-    // Keep the comments if one of them may be a directive for kraftlint.
     if source.may_have_directive() {
         reader.log.comments.extend(script::comment_lines(file, source.as_str()));
     }

@@ -1,24 +1,9 @@
 //! Simulates the build of an image and the start of its container, following each script that they call.
 //!
-//! - `COPY` skips what `.dockerignore` matches. A new volume starts with the copied files, as the build left them.
-//! - A script receives its arguments and the exported variables. `source` also shares the other variables and the functions.
-//! - A program that the user copies or mounts is not trusted because of its name. Only the vendor's entrypoint, copies of Kafka's scripts,
-//!   and helpers that only wait, such as `wait-for-it.sh`, are not followed.
-//! - The cluster id of `RUN kafka-storage.sh format` applies, unless a mount hides the data directory.
-//! - On a vendor's image, its start script applies until a command may have changed it. Installing a package or adding a jar does not.
-//!   Nor does the usual way to run Confluent's image before 7.4 without ZooKeeper.
+//! The walk finds the commands that run, applies them to a simulated disk, and reports what a file contains afterwards.
 //!
-//! These steps make values unknown:
-//!
-//! | step | what becomes unknown |
-//! |---|---|
-//! | an unknown argument of `kafka-server-start.sh` | each setting that it may override |
-//! | `export "$name=$value"` or `export $(…)`, with an unknown name | each variable that it may set |
-//! | `cp`, `mv` or `rsync` of a folder that is not in the project, or `COPY --from` of any folder | the files that it may replace |
-//! | `tar` or `unzip` at the start, or of one of the user's archives in the build | the files directly in the target folder |
-//! | `[[`, `==` or `source` in an `sh` that may be dash | whatever depends on the construct |
-//!
-//! After a program that cannot be read, placeholders are not checked, nor is the id in a file that several nodes share.
+//! A script that the user copies or mounts is followed even if it has a well-known name. The exceptions are the vendor's entrypoint,
+//! copies of Kafka's scripts, and helpers that only wait, such as `wait-for-it.sh`.
 
 use super::container_files::AddedFiles;
 use super::copied_folders::{ContainerPhase, CopiedFolders, CopiedSource};
@@ -52,6 +37,15 @@ pub(crate) struct ContainerStart<'c> {
     pub(crate) sample_files: Option<(VersionSet, Span)>,
 }
 
+/// What the start commands are followed for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum WalkPurpose {
+    /// Checking the configuration. The vendor's entrypoint and well-known helpers are skipped.
+    Check,
+    /// Comparing two revisions. The user's copies of the entrypoint and of helpers are followed too, since they may have changed.
+    Comparison,
+}
+
 /// The simulated state of a container after its build, and possibly after some of its start commands.
 pub(crate) struct ScriptWalk<'w, 'r> {
     reader: &'w mut Reader<'r>,
@@ -60,9 +54,11 @@ pub(crate) struct ScriptWalk<'w, 'r> {
     added_files: AddedFiles<'w>,
     copied_folders: CopiedFolders<'w>,
     phase: ContainerPhase,
+    purpose: WalkPurpose,
+    /// The calls of the project's scripts so far.
     script_calls: Vec<StartScriptCall>,
-    /// The command words and the scripts followed so far. Only `Some` while [`ScriptWalk::unfiltered_start`] runs.
-    unfiltered_code: Option<Vec<Text>>,
+    /// The words of the start command, and the text of each script that was followed for a [`WalkPurpose::Comparison`].
+    texts_to_compare: Vec<Text>,
     pub(crate) disk: SimulatedDisk,
     /// The commands of all `RUN` instructions.
     pub(crate) build_commands: Vec<Command>,
@@ -84,8 +80,9 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
             },
             copied_folders: CopiedFolders::default(),
             phase: ContainerPhase::Build,
+            purpose: WalkPurpose::Check,
             script_calls: Vec::new(),
-            unfiltered_code: None,
+            texts_to_compare: Vec::new(),
             disk: SimulatedDisk::new(&[]),
             build_commands: Vec::new(),
             files_read: Vec::new(),
@@ -100,7 +97,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
         walk
     }
 
-    /// Simulates each `RUN` instruction with the files and variables that precede it.
+    /// Simulates each `RUN` instruction with the files and variables that precede it, and adds its commands to `build_commands`.
     fn run_build(&mut self, image: &BuiltImage) {
         for run in &image.runs {
             self.add_files(self.start.added_files.visible_to_run(run.text.span()));
@@ -120,6 +117,8 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
     }
 
     /// Returns the commands that run when the container starts, without applying them to the disk.
+    ///
+    /// The recorded script calls move into the result. If revisions are compared, the start is followed a second time for that purpose.
     pub(crate) fn find_start_commands(&mut self) -> StartCommands {
         let script = self.follow_start();
         let script_calls = std::mem::take(&mut self.script_calls);
@@ -138,9 +137,11 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
 
     /// Follows the start again, this time also into the user's copies of entrypoints and helpers. A comparison of revisions needs those.
     fn unfiltered_start(&mut self) -> UnfilteredStart {
-        self.unfiltered_code = Some(self.start.words.to_vec());
+        self.purpose = WalkPurpose::Comparison;
+        self.texts_to_compare = self.start.words.to_vec();
         let script = self.follow_start();
-        UnfilteredStart { script, code: self.unfiltered_code.take().unwrap_or_default() }
+        self.purpose = WalkPurpose::Check;
+        UnfilteredStart { script, code: std::mem::take(&mut self.texts_to_compare) }
     }
 
     fn follow_start(&mut self) -> Script {
@@ -175,6 +176,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
     /// Calls `action` with the disk and a function that reads the original content of a file.
     ///
     /// Apart from `requested_path`, only project files that look like settings or scripts are read, as others may hold secrets.
+    /// Each file that is read is added to `files_read`. A path that the user has not added may be one of Kafka's sample files.
     fn with_disk<T>(
         &mut self,
         requested_path: Option<&str>,
@@ -206,7 +208,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
         })
     }
 
-    /// Copies or mounts the files of `all_files` that have not been added yet.
+    /// Copies or mounts the files of `all_files` that have not been added yet, and makes the disk forget what they replace.
     fn add_files(&mut self, all_files: AddedFiles<'w>) {
         // Copies are in reverse order, so the new ones come first.
         let new_copy_count = all_files.copies.len().saturating_sub(self.added_files.copies.len());
@@ -219,6 +221,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
             if matches!(mount.source, MountSource::Volume(_) | MountSource::Anonymous) {
                 continue;
             }
+            // A glob, as in `COPY *.sh /opt/`, may add any file to its folder.
             let path = if mount.path().contains('*') { path::parent(mount.path()) } else { mount.path() };
             script::record_mount(&mut self.disk, path, mount.read_only);
         }
@@ -226,6 +229,8 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
     }
 
     /// Returns the commands that the command line `words` runs in `folder`, including those of the scripts that it calls.
+    ///
+    /// A called script receives its arguments and the exported variables. `source` also shares the other variables and the functions.
     fn follow_command_line(
         &mut self,
         words: &[Text],
@@ -247,7 +252,9 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
         script::walk(words, shell, self)
     }
 
-    /// Returns the text of the shell script that the user has added at `path`, before any edit. A call of a project file is recorded.
+    /// Returns the text of the shell script that the user has added at `path`, before any edit.
+    ///
+    /// For a project file, this records the call. Except in a comparison, it also marks the file as a script that runs in a container.
     fn open_user_script(&mut self, path: &str, word: &Text, launch: ScriptLaunch) -> Option<Text> {
         let mount = self.added_files.mount_at(path)?;
         if let MountSource::Content(text) = mount.source {
@@ -262,7 +269,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
 
         let file = self.reader.open(&mount.host_path(path)?).ok()?;
         // The extra walk for a comparison must not change what the checks see.
-        if self.unfiltered_code.is_none() {
+        if self.purpose == WalkPurpose::Check {
             self.reader.scripts_in_containers.insert(file);
         }
         self.record_call(file, path, word, launch);
@@ -314,7 +321,7 @@ impl<'w, 'r> ScriptWalk<'w, 'r> {
 impl ScriptFiles for ScriptWalk<'_, '_> {
     fn program(&mut self, name: &str, word: &Text, launch: ScriptLaunch) -> Option<OwnProgram> {
         let path = self.added_files.absolute_path(name);
-        if self.is_entrypoint(&path) && self.unfiltered_code.is_none() {
+        if self.is_entrypoint(&path) && self.purpose == WalkPurpose::Check {
             return None;
         }
 
@@ -328,9 +335,9 @@ impl ScriptFiles for ScriptWalk<'_, '_> {
             return None;
         }
 
-        if let Some(code) = &mut self.unfiltered_code {
-            if code.iter().all(|followed| followed.span() != text.span()) {
-                code.push(text.clone());
+        if self.purpose == WalkPurpose::Comparison {
+            if self.texts_to_compare.iter().all(|followed| followed.span() != text.span()) {
+                self.texts_to_compare.push(text.clone());
             }
         } else if is_known_helper(path::file_name(&path), text.as_str()) {
             return None;
@@ -343,6 +350,7 @@ impl ScriptFiles for ScriptWalk<'_, '_> {
             && !name.contains(kraftlint_reading::text::HOLE)
     }
 
+    /// Whatever depends on `[[`, `==` or `source` is unknown in such a shell. A Dockerfile may choose another shell for its build.
     fn sh_may_be_dash(&self) -> bool {
         let has_other_shell =
             self.is_in_build() && self.start.built_image.is_some_and(|image| !image.has_default_shell());

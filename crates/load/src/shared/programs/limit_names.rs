@@ -1,4 +1,6 @@
 //! Finds the names that clients, topics and brokers use for the message size limit, in any text and spelling.
+//!
+//! Also splits such names and the text around them into words, which show whose limit is meant.
 
 use std::ops::Range;
 use std::sync::LazyLock;

@@ -129,7 +129,7 @@ pub(crate) fn group_by_client_kind(
     groups
 }
 
-/// Builds the neighbour that `file` configures. The keys keep their case.
+/// Builds the neighbour that `file` configures. The keys keep their case, and Burrow's client profiles are applied.
 pub(crate) fn neighbour_from_file(
     program: &'static KnownProgram,
     file: FileId,

@@ -108,8 +108,21 @@ mod tests {
     /// The expected values come from Spring Boot 3.4.1.
     #[test]
     fn reads_values_as_spring_does() {
-        let all = "300_000=300000 0x10=16 010=8 0b11=3 1:30=90 +5=5 yes=true Off=false ~= null= 09=09 y=y 0o17=0o17";
-        for (text, read) in all.split(' ').filter_map(|pair| pair.split_once('=')) {
+        for (text, read) in [
+            ("300_000", "300000"),
+            ("0x10", "16"),
+            ("010", "8"),
+            ("0b11", "3"),
+            ("1:30", "90"),
+            ("+5", "5"),
+            ("yes", "true"),
+            ("Off", "false"),
+            ("~", ""),
+            ("null", ""),
+            ("09", "09"),
+            ("y", "y"),
+            ("0o17", "0o17"),
+        ] {
             assert_eq!(super::convert_plain_scalar(text).as_deref().unwrap_or(text), read, "{text}");
         }
     }

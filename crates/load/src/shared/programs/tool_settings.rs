@@ -10,6 +10,8 @@ use kraftlint_knowledge::script::BrokerToolCall;
 use kraftlint_reading::properties;
 
 /// Parses the `text` of a tool's property file. Returns `None` if it has no settings, an unknown key or a Jinja statement.
+///
+/// The comments of a parsed file are logged, since they may be directives for kraftlint.
 pub(crate) fn parse_config_file(reader: &mut Reader<'_>, text: &Text) -> Option<Arc<KafkaSettings>> {
     if text.as_str().contains("{%") {
         return None;

@@ -20,8 +20,9 @@ pub(crate) fn sample_text(path: &str, versions: VersionSet, place: Span) -> Opti
 
 /// Returns the Kafka release whose archive the `commands` unpack, if they mention exactly one.
 pub(crate) fn unpacked_release<'t>(commands: impl Iterator<Item = &'t str> + Clone) -> Option<VersionSet> {
-    let has = |word: &str| commands.clone().any(|text| text.contains(word));
-    if has("kafka_") && has(".tgz") && has("tar ") { only_release(commands) } else { None }
+    // The commands must name an archive such as `kafka_2.13-3.9.0.tgz`, and run `tar`.
+    let mentions = |word: &str| commands.clone().any(|text| text.contains(word));
+    if mentions("kafka_") && mentions(".tgz") && mentions("tar ") { only_release(commands) } else { None }
 }
 
 /// Returns the Kafka release that the `commands` mention, if there is exactly one.
@@ -54,6 +55,7 @@ pub(crate) fn log_dirs(file: &SimulatedFile) -> Option<Box<Text>> {
 /// Replaces the settings of `node` with the `parsed` ones, passing each value through `map_value`.
 ///
 /// A setting that is located at `sample_span` is unchanged from Kafka's sample file, so it is not attributed to the user.
+/// If there is such a setting, `node.sample` records that span.
 pub(crate) fn apply_properties(
     node: &mut Node,
     parsed: &Properties,
@@ -87,7 +89,7 @@ pub(crate) fn parse_known_keys(text: &Text, uncertainty: &mut FileUncertainty) -
     parsed
 }
 
-/// Marks the settings of `node` that commands may have changed as unknown.
+/// Marks the settings of `node` that commands may have changed as unknown, and records the responsible command as its gap.
 pub(crate) fn apply_uncertainty(reader: &mut Reader<'_>, node: &mut Node, uncertainty: &FileUncertainty) {
     if let Some(edit) = &uncertainty.edit {
         forget_values(node, |setting| uncertainty.may_change_key(setting.key()));
@@ -102,6 +104,7 @@ pub(crate) fn apply_uncertainty(reader: &mut Reader<'_>, node: &mut Node, uncert
 /// Records that a program which was not read may change any setting of `node`.
 ///
 /// Values that look unfinished become unknown, because the program probably fills them in. So do those from Kafka's sample file.
+/// The node loses its `sample`, gets `gap` unless it has one, and is added to the reader's `rewritten_nodes`.
 pub(crate) fn mark_rewritten(reader: &mut Reader<'_>, node: &mut Node, gap: InputGap) {
     let has_sample = node.sample.take().is_some();
     let hide_placeholders = |setting: &Setting| Setting {

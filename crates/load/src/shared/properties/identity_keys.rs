@@ -1,4 +1,6 @@
 //! Recognises the settings that identify a node, whether they are written as keys or as variables with any prefix.
+//!
+//! Also extracts the addresses from their values.
 
 use crate::shared::prelude::*;
 

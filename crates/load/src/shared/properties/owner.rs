@@ -69,6 +69,7 @@ pub(crate) fn detect_owner(name: &str, properties: &Properties) -> Option<Proper
     if keys.iter().any(|key| TEMPLATE_MARKERS.iter().any(|marker| key.starts_with(marker))) {
         return Some(PropertyFileOwner::Template);
     }
+    // A backup of `meta.properties` does not describe a directory that is in use.
     if are_meta_keys(&keys) && !by_name::is_backup_name(&name) {
         return Some(PropertyFileOwner::Directory);
     }
@@ -77,6 +78,7 @@ pub(crate) fn detect_owner(name: &str, properties: &Properties) -> Option<Proper
     }
 
     let names_brokers = keys.iter().any(|key| may_hold_servers(key));
+    // Kafka's own files have no sections, so such a file can only be for another program.
     if properties.properties.iter().any(is_ini_section) {
         return names_brokers.then_some(PropertyFileOwner::Program(&application::INI));
     }
@@ -88,8 +90,10 @@ pub(crate) fn detect_owner(name: &str, properties: &Properties) -> Option<Proper
         return Some(PropertyFileOwner::Program(neighbour::REST_PROXY));
     }
 
-    let has_server_sign = LIKELY_SERVER_KEYS.iter().any(|key| keys.contains(key))
-        || (has_size_limit_or_cluster_id(&keys) && !names_brokers && has_server_name(&name));
+    // A `server.properties` with only `message.max.bytes` is a part of a server's configuration, unless it connects to brokers.
+    let is_server_excerpt =
+        || has_size_limit_or_cluster_id(&keys) && !names_brokers && has_server_name(&name);
+    let has_server_sign = LIKELY_SERVER_KEYS.iter().any(|key| keys.contains(key)) || is_server_excerpt();
     if has_server_sign && has_mostly_server_keys(&keys) {
         return Some(PropertyFileOwner::Server);
     }
@@ -191,6 +195,7 @@ fn guess_from_key_counts(name: &str, keys: &[&str]) -> Option<PropertyFileOwner>
             || is_known_key(ConfigScope::Consumer, key)
             || TOPIC_NAME_KEYS.contains(&key)
     };
+    // A file with `max.request.size` and mostly client keys is a client's, even without an address or a telling name.
     let limits_requests = keys.contains(&"max.request.size") && most_keys_match(keys, is_client_key);
     if !has_bootstrap_servers && !name_matches_keys && !limits_requests {
         return None;

@@ -80,6 +80,8 @@ pub(crate) fn have_disjoint_hosts(a: &Node, b: &Node) -> bool {
 }
 
 /// Returns `true` if both nodes could run at the same time, ignoring their ids.
+///
+/// They must be on different hosts, or else use different ports and log directories.
 pub(crate) fn can_run_side_by_side(a: &Node, b: &Node) -> bool {
     have_disjoint_hosts(a, b) || (have_disjoint_ports(a, b) && have_different_log_dirs(a, b))
 }
@@ -111,20 +113,24 @@ pub(crate) fn have_same_host(a: &Node, b: &Node) -> bool {
 
 /// Returns `true` if two files with the same node id may be meant for two voters, as `a.properties` and `b.properties` may be.
 ///
-/// Variants of one node, in contrast, have the same host, different listeners, or names such as `server` and `server-tuned`.
+/// Both must be controllers with the same roles, the same `listeners` and similar keys. Variants of one node, in contrast, have the same
+/// host, different listeners, or related names.
 pub(crate) fn may_be_two_voters(a: &Node, b: &Node) -> bool {
-    let [ours, theirs] = [a, b].map(|node| path::file_name(&node.name).trim_end_matches(".properties"));
-    let is_variant_of = |long: &str, short: &str| {
-        long.split(['-', '_', '.']).any(|word| word == short) || long.starts_with(&format!("{short}-"))
-    };
     a.is_meant_as_controller()
         && a.roles() == b.roles()
         && !have_same_host(a, b)
-        && !is_variant_of(ours, theirs)
-        && !is_variant_of(theirs, ours)
-        && !by_name::are_alternatives(ours, theirs)
+        && !are_named_like_variants(a, b)
         && a.lookup("listeners").known() == b.lookup("listeners").known()
         && have_similar_keys(a, b)
+}
+
+/// Returns `true` if one node's name extends the other's, as with `server` and `server-tuned`, or if they are named as alternatives.
+fn are_named_like_variants(a: &Node, b: &Node) -> bool {
+    let [ours, theirs] = [a, b].map(|node| path::file_name(&node.name).trim_end_matches(".properties"));
+    let extends = |long: &str, short: &str| {
+        long.split(['-', '_', '.']).any(|word| word == short) || long.starts_with(&format!("{short}-"))
+    };
+    extends(ours, theirs) || extends(theirs, ours) || by_name::are_alternatives(ours, theirs)
 }
 
 /// Returns `true` if both nodes set exactly the same keys.
@@ -151,13 +157,4 @@ pub(crate) fn have_similar_keys(a: &Node, b: &Node) -> bool {
 
 fn count_shared_keys(a: &Node, b: &Node) -> usize {
     a.settings.iter().filter(|setting| b.settings.get(setting.key()).is_some()).count()
-}
-
-/// Counts the trailing components of the path `written` that match those of `file`. Unknown parts of `written` act as wildcards.
-pub(crate) fn count_matching_path_suffix(written: &str, file: &str) -> usize {
-    written
-        .rsplit('/')
-        .zip(file.rsplit('/'))
-        .take_while(|(pattern, name)| script::may_expand_to(pattern, name))
-        .count()
 }

@@ -1,6 +1,7 @@
 //! Builds nodes, clients and formatted directories from property files outside containers.
 //!
-//! [`super::owner`] determines which program a file is for.
+//! A server file may be a template or only a part of the configuration, in which case its node gets a gap. A node from a rendered
+//! template is then placed on its host.
 
 use std::sync::Arc;
 
@@ -54,7 +55,7 @@ fn missing_settings_gap(properties: &Properties, template_value: Option<Span>) -
 /// Returns the first value with a placeholder, if the file is a template that another program fills in before Kafka reads it.
 ///
 /// If the file seems to be used verbatim, a single `${x}` does not make it a template: people write that because they expect Kafka to
-/// replace it.
+/// replace it. A second placeholder, or a first one with `{{`, still does.
 fn first_template_value(properties: &Properties, is_used_verbatim: bool) -> Option<Span> {
     // Kafka resolves `${provider:path:key}` itself, and a config provider may have any name.
     let has_providers = properties.properties.iter().any(|p| p.key.as_str() == "config.providers");
@@ -192,7 +193,7 @@ pub(crate) fn read_meta_properties(file: FileId, folder: &str, properties: &Prop
     }
 }
 
-/// Adds a formatted directory and its cluster id to `node`.
+/// Adds a formatted directory to `node`, together with its `meta.properties` file and its cluster id.
 pub(crate) fn add_meta(node: &mut Node, meta: MetaProperties) {
     let to_cluster_id = |id: &Text| NodeClusterId {
         value: IdValue::Known(id.clone()),

@@ -18,6 +18,8 @@ const CLIENT_KEYWORDS: [&str; 3] = ["kafka", "sarama", "franz-go"];
 pub(crate) const AUTHENTICATION_KEYWORDS: [&str; 3] = ["sasl", "jaas", "java.security"];
 
 /// Keywords of code that starts containers or servers, or applies manifests or charts.
+///
+/// A quoted word with a comma matches an argument list, as in `["docker", "compose", "up"]`.
 const DEPLOY_KEYWORDS: [&[&str]; 4] = [
     &["docker compose", "docker-compose ", "docker_compose", "dockercompose", "\"compose\",", "'compose',"],
     &["composecontainer", "testcontainers", "stack deploy", "docker stack up", "kafka-server-start"],
@@ -42,6 +44,8 @@ pub(crate) fn is_about_kafka(reader: &Reader<'_>, name: &str) -> bool {
 }
 
 /// Like [`scan`], but reads the file itself and remembers the result.
+///
+/// A file without a match is also ruled out in `options.unchanged`, and a file that is ruled out there is not read at all.
 fn scan_cached(reader: &Reader<'_>, name: &str) -> Option<SearchedSource> {
     if reader.options.unchanged.is_ruled_out(name) {
         return None;

@@ -18,6 +18,12 @@ pub(crate) fn is_variable_name_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '_'
 }
 
+/// Returns the variable name at the start of `${NAME}`, `${NAME:?error}` or `$NAME`, or an empty string for any other text.
+pub(crate) fn variable_at_start(written: &str) -> &str {
+    let rest = written.strip_prefix('$').unwrap_or_default().trim_start_matches('{');
+    rest.split(|c| !is_variable_name_char(c)).next().unwrap_or_default()
+}
+
 /// Returns the name and byte range of each `$NAME` and `${NAME…}` in Compose syntax, including nested ones as in `${A:-$B}`.
 pub(crate) fn find_compose_references(text: &str) -> Vec<(&str, Range<usize>)> {
     let mut references = Vec::new();
@@ -114,7 +120,8 @@ pub(crate) fn expand_pod_command_word<'v>(
         }
     }
 
-    if copied_up_to == 0 {
+    let is_unchanged = copied_up_to == 0;
+    if is_unchanged {
         return word.clone();
     }
     result.push(word.slice().range(copied_up_to..text.len()));
@@ -134,6 +141,7 @@ pub(crate) fn expand_dollar_references<'v>(value: &Text, lookup: impl Fn(&str) -
         let name = after.range(0..length).as_str().trim_matches(['{', '}']);
         match lookup(name).filter(|value| is_short_enough(value)) {
             Some(value) => push_value(&mut result, value, name, span),
+            // A lone `$` and the escape `$$` both give a dollar sign.
             None if matches!(name, "" | "$") => result.push_decoded("$", span),
             None => result.push_hole(span),
         }

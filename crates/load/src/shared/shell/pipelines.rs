@@ -56,6 +56,7 @@ fn drop_local_formats(script: &mut Script) {
     // The parser lists the commands that `ssh` runs directly after the `ssh` command.
     let mut is_after_ssh = false;
     script.commands.retain(|command| {
+        // Only the next local command ends that list. A substitution such as `$(cat id)` is a part of another command.
         if command.hosts.is_empty() && !command.is_substituted() {
             is_after_ssh = command.has_word("ssh");
         }

@@ -1,4 +1,4 @@
-//! Works out how the commands that start a server affect its settings.
+//! Works out how the commands that start a server affect its settings, and whether they may get variables from another file.
 
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::ServerStart;

@@ -51,6 +51,7 @@ pub(crate) fn invalid_byte(sources: &Sources, file: FileId) -> Option<TemplateMi
 pub(crate) fn syntax_error(tree: &YamlTree) -> Option<TemplateMistake> {
     tree.problems().iter().find_map(|problem| {
         let span = tree.problem_span(problem);
+        // Tests whether the problem starts at the second brace of an unquoted `{{ x }}`, which parses as two nested mappings.
         let is_template_tag = tree.source().get(span.range().start.saturating_sub(1)..)?.starts_with("{{");
         let reason = match problem {
             YamlProblem::Undecodable { .. } if is_template_tag => {

@@ -53,6 +53,7 @@ const ANSIBLE_FOLDERS: [&str; 5] = ["defaults", "group_vars", "host_vars", "task
 ///
 /// In a configuration file, that is everything but descriptions. In other files, it is only commands and sections such as `env`.
 /// `is_read_by_known_program` marks the file as configuration, whatever its name and content.
+/// A schema, such as an OpenAPI document, has no such spans.
 pub(crate) fn effective_spans(tree: &YamlTree, file_path: &str, is_read_by_known_program: bool) -> Vec<Span> {
     // A file that does not parse may be a template, of which any part can have an effect.
     if tree.problems().iter().any(|problem| matches!(problem, YamlProblem::Syntax { .. })) {

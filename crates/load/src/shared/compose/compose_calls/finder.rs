@@ -95,6 +95,8 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
         }
     }
 
+    /// Adds the actions of a command, and records the folders it copies, the file it prints, and its effect on the Docker context and
+    /// on the running projects.
     fn add_command(&mut self, shell: &ShellSession, resolved: &ResolvedCommand<'_>) {
         // The command inside `sh -c` or `ssh` is listed separately.
         if resolved.command.only_starts_commands {
@@ -121,6 +123,7 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
         }
     }
 
+    /// Adds an action for each script or make target that a command runs. After such a call, no project is known to be running.
     fn add_called_routines(&mut self, resolved: &ResolvedCommand<'_>) {
         let callees = called_routines(self.sources, self.routine.file, resolved);
         let (Some(first_callee), Some(last_word)) = (callees.first(), resolved.command.words.last()) else {
@@ -182,7 +185,7 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
         })
     }
 
-    /// Adds to `command` what its own words do not show: where it runs, its piped input and its variables.
+    /// Adds to `command` what its own words do not show: its routine, where it runs, its piped input and its variables.
     fn add_context(
         &self,
         command: &mut ComposeCommand,
@@ -301,16 +304,19 @@ impl<'s, 'l> ComposeCallFinder<'s, 'l> {
         resolved: &ResolvedCommand<'_>,
         variables: &CommandVariables,
     ) -> bool {
+        // A host such as `unix:///var/run/docker.sock` is on the same machine.
         let is_socket = |host: &str| host.starts_with("unix:");
-        shell.is_remote
+        if shell.is_remote
             || self.runs_on_server(shell)
             || !resolved.hosts().iter().all(|host| is_socket(host))
-            || variables.by_name.contains_key("DOCKER_CONTEXT")
-            || variables
-                .by_name
-                .get("DOCKER_HOST")
-                .is_some_and(|host| !host.known_value().is_some_and(is_socket))
-            || self.has_switched_context
+        {
+            return true;
+        }
+
+        // These variables may also come from a pipeline, a makefile or a loaded file, which `hosts` does not cover.
+        let docker_host = variables.by_name.get("DOCKER_HOST");
+        let may_have_remote_host = docker_host.is_some_and(|host| !host.known_value().is_some_and(is_socket));
+        may_have_remote_host || variables.by_name.contains_key("DOCKER_CONTEXT") || self.has_switched_context
     }
 
     /// Returns `true` if the routine is a unit, playbook or pipeline that leaves containers running on the machine that executes it.

@@ -56,6 +56,8 @@ pub(super) fn default_env_files(
 }
 
 /// Adds the known values among `variables` to `command`, which is written at `span`, and records whether there may be others.
+///
+/// Variables such as `COMPOSE_FILE` also change what the command selects. If that one is unknown, the command has an unread source.
 pub(super) fn add_variables(command: &mut compose::ComposeCommand, variables: &CommandVariables, span: Span) {
     command.has_unread_source = variables.unread_load.is_some();
     command.has_open_variables = variables.unread_load.is_some()

@@ -54,9 +54,10 @@ impl ExportedVariables {
             if clears_environment(wrappers.get(index..).unwrap_or_default()) {
                 exports = Rc::new(ExportedVariables::cleared());
             } else if is_after_env && word.text.slice().is_all_hole() {
-                // `env $(cat FILE) …`
+                // An unknown word, as in `env $(cat FILE) …`, may set any variable.
                 Rc::make_mut(&mut exports).loads.push(VariableImport::from_lines(word.span, folder));
             } else if is_after_env && word.text.as_str() == "-u" {
+                // `env -u NAME` removes a variable.
                 if let Some(name) = wrappers.get(index + 1) {
                     Rc::make_mut(&mut exports).unset(name.text.as_str());
                 }
@@ -89,7 +90,8 @@ impl ExportedVariables {
     }
 
     fn set_certain(&mut self, name: Text, value: Text) {
-        self.add(ExportedValue { earlier_loads: self.loads.len(), ..ExportedValue::new(name, value) });
+        let is_certain = true;
+        self.set(name, value, is_certain);
     }
 
     /// Adds a value of a variable. A certain value replaces all earlier ones.
@@ -109,6 +111,8 @@ impl ExportedVariables {
     }
 
     /// Merges in the variables that the same command receives on another call. A variable that only one side has becomes uncertain.
+    ///
+    /// The loads that `alternative` has beyond those of `self` are added as uncertain, and its changed names are added too.
     pub(super) fn merge_alternative(&mut self, alternative: &ExportedVariables) {
         let further_loads = alternative.loads.iter().skip(self.loads.len());
         self.loads.extend(further_loads.map(|load| VariableImport { is_certain: false, ..load.clone() }));

@@ -67,6 +67,7 @@ struct NestedCall<'s> {
 }
 
 impl<'s> CallGraph<'s> {
+    /// Builds the graph from as many commands as the `budget` allows. It is empty if the shell has no functions.
     fn build(shell: &'s ShellSession, budget: &Budget) -> CallGraph<'s> {
         let mut graph = CallGraph::default();
         if !shell.commands().any(|command| script::function_of(command).is_some()) {
@@ -85,6 +86,7 @@ impl<'s> CallGraph<'s> {
         graph
     }
 
+    /// Records what a command shows: the names that its function assigns, the latest variables of the script, and any call of a function.
     fn add_command(&mut self, shell: &ShellSession, resolved: &ResolvedCommand<'s>) {
         let command = resolved.command;
         let enclosing_function = script::function_of(command);
@@ -93,7 +95,8 @@ impl<'s> CallGraph<'s> {
             function.exports_at_definition.get_or_insert_with(|| Rc::clone(&self.latest_exports));
             function.assigned_names.extend(command.assignments.iter().map(|(name, _)| name.span()));
         }
-        if script::subshells_of(command).is_empty() && command.hosts.is_empty() {
+        let is_in_outermost_shell = script::subshells_of(command).is_empty() && command.hosts.is_empty();
+        if is_in_outermost_shell {
             self.latest_exports = Rc::clone(&resolved.shell_exports);
         }
         if !shell.defines_function(command.program()) {

@@ -63,6 +63,7 @@ impl ShellExports {
             "set" => self.allexport = allexport_after(command).unwrap_or(self.allexport),
             "unset" => command.texts().skip(1).for_each(|name| self.exports_mut().unset(name)),
             "." | "source" => self.load_sourced_file(command, folder),
+            // `eval "$(…)"` may set any variable.
             "eval" if command.words.iter().any(|word| word.text.slice().is_all_hole()) => {
                 self.load_output(command, folder);
             }
@@ -129,6 +130,8 @@ impl ShellExports {
     }
 
     /// Applies `A=b`, `export A=b`, `declare -x A` and the like.
+    ///
+    /// A plain assignment is exported under `set -a`, or if the variable already is. Otherwise, its name is only recorded as changed.
     fn assign(&mut self, command: &Command, folder: &Rc<ShellDirectory>) {
         let is_certain = !command.is_conditional;
         let is_export = command.program() == "export" || command.texts().any(|word| has_flag(word, '-', 'x'));

@@ -94,6 +94,8 @@ impl ShellStack {
     }
 
     /// Applies the next command to its shell, and resolves it.
+    ///
+    /// Records whether the command may not run. A launcher is not applied, but remembered for the commands that it starts.
     fn run<'c>(&mut self, command: &'c Command) -> ResolvedCommand<'c> {
         self.enter_shell_of(command);
         let unwrapped = UnwrappedCommand::new(command);
@@ -218,6 +220,7 @@ impl Shell {
             ("cd", Some("-")) => self.previous_folder.take(),
             ("cd" | "pushd", Some(target)) => Some(self.resolve_cd(target, command, follows_conditional_cd)),
             ("popd", None) => self.folder_stack.pop(),
+            // Other forms, such as a bare `cd` or `popd +1`, lead to an unknown folder.
             ("cd" | "pushd" | "popd", _) => None,
             _ => return self.environment.apply(command, &self.folder),
         };
@@ -230,7 +233,9 @@ impl Shell {
         self.previous_folder = Some(old_folder);
     }
 
-    /// Returns the folder to which the command `cd` with the argument `target` leads, and notes whether the command may not run.
+    /// Returns the folder to which the command `cd` with the argument `target` leads.
+    ///
+    /// Sets `is_after_conditional_cd` if the command may not run, unless it is itself the alternative to such a command.
     fn resolve_cd(&mut self, target: &str, cd: &Command, follows_conditional_cd: bool) -> Rc<ShellDirectory> {
         let mut folder = self.folder.enter(target);
         folder.is_conditional |= cd.is_conditional;

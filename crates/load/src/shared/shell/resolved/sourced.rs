@@ -37,8 +37,10 @@ pub(crate) struct SourcedVariable {
 /// The literal value of a [`SourcedVariable`].
 pub(crate) struct SourcedValue {
     pub(crate) value: String,
-    /// The byte ranges of the name and of the value in the file.
-    pub(crate) places: [Range<usize>; 2],
+    /// The byte range of the variable's name in the file.
+    pub(crate) name_range: Range<usize>,
+    /// The byte range of the value in the file.
+    pub(crate) value_range: Range<usize>,
 }
 
 impl VariableImport {
@@ -79,6 +81,7 @@ impl VariableImport {
         match self.kind {
             LoadKind::Source => ValueHandling::QuotesRemoved,
             LoadKind::Verbatim => ValueHandling::QuotesKept,
+            // Lines with a path come from make's `include`, and those without one from a command such as `export $(cat FILE)`.
             LoadKind::Lines if self.path.is_some() => ValueHandling::QuotesUncertain,
             LoadKind::Lines => match self.written_path(sources) {
                 Some(file) if prints_whole_file(&sources.text(self.place), &file) => {
@@ -177,6 +180,7 @@ impl SourcedFile {
             for (name, value) in &command.assignments {
                 let literal = match handling {
                     _ if !has_known_values => None,
+                    // The shell parser removes the quotes in `A="b"`, so the value has to come from the make parser.
                     ValueHandling::QuotesKept if has_quotes(source, name) => {
                         make_assignment.as_ref().and_then(|assignment| literal_value(name, &assignment.value))
                     }
@@ -208,7 +212,11 @@ fn is_unconditional_assignment(command: &Command) -> bool {
 /// Returns `value` without a trailing carriage return, or `None` if a part of it is unknown.
 fn literal_value(name: &Text, value: &Text) -> Option<SourcedValue> {
     let text = value.known_str()?.trim_end_matches('\r');
-    Some(SourcedValue { value: text.to_owned(), places: [name.span().range(), value.span().range()] })
+    Some(SourcedValue {
+        value: text.to_owned(),
+        name_range: name.span().range(),
+        value_range: value.span().range(),
+    })
 }
 
 /// Returns the assignment that make reads where `command` begins. `lines` are those of the command's file.

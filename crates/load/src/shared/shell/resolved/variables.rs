@@ -184,7 +184,9 @@ impl<'l> VariableResolver<'l> {
         latest
     }
 
-    /// Applies `load` to `variables`. `exported_names` are the names that make exports without assigning them.
+    /// Adds the variables that `load` exports to `variables`, and records if its file is missing or loads further variables.
+    ///
+    /// `exported_names` are the names that make exports without assigning them.
     fn apply_load(
         &self,
         load: &VariableImport,
@@ -213,8 +215,9 @@ impl<'l> VariableResolver<'l> {
             }
             let is_already_exported = variables.by_name.contains_key(name) || exported_names.contains(name);
             if load.exports_all || variable.is_exported || is_already_exported {
-                let is_certain =
-                    (load.is_certain || is_project_env_file) && !self.has_stray_quotes(load, variable);
+                // Compose reads its own env file even if the load does not run.
+                let is_always_read = load.is_certain || is_project_env_file;
+                let is_certain = is_always_read && !self.has_stray_quotes(load, variable);
                 variables.by_name.insert(name.clone(), loaded_value(&file, variable, is_certain));
             }
         }
@@ -233,6 +236,8 @@ impl<'l> VariableResolver<'l> {
     }
 
     /// Records that the file of `load` is not in the repository.
+    ///
+    /// An optional file with a known path only matters if it could export something. Any other file counts as unread.
     fn record_missing_file(
         &self,
         load: &VariableImport,
@@ -250,6 +255,8 @@ impl<'l> VariableResolver<'l> {
     }
 
     /// Records that `load` sets variables that could not be read, which makes the values that it may replace uncertain.
+    ///
+    /// If `load` may export any variable, it becomes the `unread_load`. Otherwise, it only affects the `exported_names`.
     fn record_unread_variables(
         &self,
         load: &VariableImport,
@@ -285,7 +292,7 @@ fn loaded_value(file: &SourcedFile, variable: &SourcedVariable, is_certain: bool
             file: file.path.clone(),
             name: variable.name.clone(),
             value: literal.value.clone(),
-            name_and_value_ranges: Some(literal.places.clone()),
+            name_and_value_ranges: Some([literal.name_range.clone(), literal.value_range.clone()]),
         }),
         _ => CommandVariable::MayBeLoaded(file.path.clone()),
     }

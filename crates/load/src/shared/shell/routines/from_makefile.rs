@@ -33,8 +33,10 @@ pub(crate) fn from_make_targets(
         } else if line.starts_with('\t')
             && let Some(target) = targets.last_mut()
         {
+            // A line that starts with a tab is a part of the latest target's recipe.
             target.place = target.place.cover(place);
         }
+        // A backslash continues the line, so its commands are only complete at the end of a later one.
         if line.trim_end().ends_with('\\') {
             continue;
         }

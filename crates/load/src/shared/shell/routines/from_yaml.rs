@@ -73,6 +73,7 @@ struct StepFinder<'t> {
 }
 
 impl StepFinder<'_> {
+    /// Builds the routine for the entry `key: job`. Unless its name says otherwise, it is a test if its containers end with the job.
     fn job_routine(
         &mut self,
         sources: &Sources,
@@ -123,6 +124,7 @@ impl StepFinder<'_> {
             {
                 session.conditions.push(Rc::from(tree.str(condition).unwrap_or_default()));
             }
+            // Only values that are not scalars can contain further mappings. They are pushed in reverse to keep the document order.
             for (key, value) in entries.iter().rev().filter(|(_, value)| tree.str(*value).is_none()) {
                 stack.push((*value, session_under_key(&session, tree.str(*key).unwrap_or_default())));
             }

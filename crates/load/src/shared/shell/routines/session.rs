@@ -99,6 +99,7 @@ impl RoutineStep {
         if self.form == StepForm::Words {
             // For `args: [-c, …]`, the shell is named under another key, so any word with whitespace is treated as a script.
             let is_script = |item: &Text| item.as_str().contains(char::is_whitespace);
+            // The arguments in `[echo, "kafka is up"]` are only a message.
             let prints = items.first().is_some_and(|program| matches!(program.as_str(), "echo" | "printf"));
             if prints || !items.iter().any(is_script) {
                 return script::parse_argv(&items);
