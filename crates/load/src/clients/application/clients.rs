@@ -63,6 +63,9 @@ pub(super) fn merge(clients: &mut Vec<Client>, new_clients: Vec<Client>) {
 }
 
 /// Adds the addresses of `new_client` that `existing` does not already have from the same place in a file.
+///
+/// If `new_client` uses Spring's default address, `existing` first loses the addresses that Spring ignores. It is marked as using the
+/// default if no address remains.
 fn add_addresses(existing: &mut Client, mut new_client: Client) {
     // A Spring application that falls back to its default address does not read a variable such as `KAFKA_BROKERS`.
     if new_client.uses_default_bootstrap {

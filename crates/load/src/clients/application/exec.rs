@@ -31,7 +31,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<ToolInvocation> {
             if expects_failure {
                 call.has_no_settings = false;
             }
-            tools.push(invocation(model, process_ref, &target, call));
+            tools.push(describe_invocation(model, process_ref, &target, call));
         }
     }
     tools
@@ -51,7 +51,7 @@ fn docker_exec_targets(script: &Script) -> HashSet<Span> {
 }
 
 /// Describes a `call` that runs in the container `process_ref`, which the script calls `target`.
-fn invocation(
+fn describe_invocation(
     model: &Model,
     process_ref: ProcessRef,
     target: &Text,
@@ -91,10 +91,13 @@ impl<'m> ContainerLookup<'m> {
     /// Returns the container with this service or container name, in a deployment in `script_folder` or else in its parent.
     fn resolve_for_compose(&self, script_folder: &str, name: &str) -> Option<ProcessRef> {
         let containers = self.by_folder_and_name.get_or_init(|| index_by_folder_and_name(self.model));
-        path::upwards(script_folder).take(2).find_map(|folder| containers.get(&(folder, name)).copied())?
+        let mut folder_and_parent = path::upwards(script_folder).take(2);
+        // An ambiguous name in the script's folder is not looked up in the parent.
+        *folder_and_parent.find_map(|folder| containers.get(&(folder, name)))?
     }
 
-    /// Like [`Self::resolve_for_compose`], but a service name is only accepted if no other container has it as its container name.
+    /// Like [`Self::resolve_for_compose`], but a container name takes precedence over a service name. If only other containers have `name`
+    /// as their container name, returns the only one of them that is deployed in or below `script_folder`.
     fn resolve_for_docker(&self, script_folder: &str, name: &str) -> Option<ProcessRef> {
         let service = self.resolve_for_compose(script_folder, name)?;
         let containers = self.by_container_name.get_or_init(|| index_by_container_name(self.model));

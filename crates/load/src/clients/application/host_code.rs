@@ -43,6 +43,7 @@ fn list_code_outside_containers(reader: &mut Reader<'_>, model: &Model) -> Vec<S
     files
 }
 
+/// Returns a client for a source file that connects to a broker on `localhost`, unless the connection is made from inside a container.
 fn read_client(reader: &mut Reader<'_>, model: &Model, file: &str) -> Option<Client> {
     let code = read_code(reader, file)?;
     if !has_client_keyword(code.as_str()) || runs_tool_in_container(code.as_str()) {

@@ -26,6 +26,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
     files.iter().filter_map(|file_path| read_client(reader, model, file_path)).collect()
 }
 
+/// Returns a client with the `localhost` addresses of brokers in a file, except those that a container may get or another file overrides.
 fn read_client(reader: &mut Reader<'_>, model: &Model, file_path: &str) -> Option<Client> {
     let file = reader.open(file_path).ok()?;
     if !reader.mentions(file, &["localhost:", "127.0.0.1:"]) {
@@ -42,14 +43,15 @@ fn read_client(reader: &mut Reader<'_>, model: &Model, file_path: &str) -> Optio
     let mut bootstrap = Vec::new();
     for ProgramEntry { key, value } in entries {
         let is_broker_key = may_hold_servers(key.as_str()) || is_clearly_for_brokers(key.as_str());
-        if is_broker_key
-            && has_only_loopback_addresses(&value)
-            && !model
-                .deployments
-                .iter()
-                .any(|deployment| may_pass_to_container(reader, deployment, file, key.as_str()))
-            && !is_overridden_by_node_config(reader, file_path, key.as_str())
-        {
+        if !is_broker_key || !has_only_loopback_addresses(&value) {
+            continue;
+        }
+
+        let may_reach_container = model
+            .deployments
+            .iter()
+            .any(|deployment| may_pass_to_container(reader, deployment, file, key.as_str()));
+        if !may_reach_container && !is_overridden_by_node_config(reader, file_path, key.as_str()) {
             bootstrap.push((key, value));
         }
     }

@@ -20,6 +20,7 @@ pub(crate) fn find_inline_programs(model: &Model, unknown: &[(ProcessRef, String
         .collect()
 }
 
+/// Returns the known program that the container starts with an embedded property file.
 fn read_program(model: &Model, process_ref: ProcessRef, name: &str) -> Option<Neighbour> {
     let (deployment, process) = (model.deployment_of(process_ref)?, model.process(process_ref)?);
     let content = embedded_properties(process)?;
@@ -31,6 +32,7 @@ fn read_program(model: &Model, process_ref: ProcessRef, name: &str) -> Option<Ne
         keys.push(entry.key.known_str()?);
     }
     let program = of_keys(&keys)?;
+    // Only a program that reads a Java property file and connects to brokers can be started this way.
     if program.parser != PropertiesParser::Java || program.connections.is_empty() {
         return None;
     }

@@ -17,12 +17,14 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<ApplicationCod
     model.clients.iter().map(|client| read_application(reader, model, &builds, client)).collect()
 }
 
+/// Returns the libraries of one client, whether its image is built from the repository, and the protocol and features in its code.
 fn read_application(
     reader: &mut Reader<'_>,
     model: &Model,
     builds: &BuildsByContext<'_>,
     client: &Client,
 ) -> ApplicationCode {
+    // A client without a container only belongs to a build if it is in the folder of that build's dependency files.
     let built_folder = builds_with_client(model, builds, client)
         .into_iter()
         .filter_map(|build| dependency_folder(reader, build))
@@ -92,6 +94,8 @@ fn spring_module_folder(client: &Client) -> Option<String> {
     Some(client.folder.strip_suffix("src/main/resources")?.trim_end_matches('/').to_owned())
 }
 
+/// Returns the Kafka libraries in the dependency files in `folder`, each with whether the application retries at startup, and with any
+/// scheme in the client's address that the library refuses.
 fn libraries_in_folder(reader: &mut Reader<'_>, client: &Client, folder: &str) -> Vec<UsedLibrary> {
     let mut libraries = Vec::new();
     for file_name in by_name::DEPENDENCY_FILES {

@@ -41,6 +41,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Option<Box<Mis
         .collect()
 }
 
+/// Returns the mismatch if the client gets its address from one variable that its code never reads, while the code reads an unset one.
 fn find_for_client(
     reader: &mut Reader<'_>,
     model: &Model,
@@ -63,7 +64,7 @@ fn find_for_client(
 
     // The client must get its address from exactly one variable.
     let [(set_variable, _)] = client.bootstrap.as_slice() else { return None };
-    // The name may also be that of an option or a mounted file.
+    // The name must be that of a variable, and not of an option or a mounted file.
     process.variable(set_variable.as_str())?;
 
     let (image, _) = dockerfiles::read(reader, build)?;

@@ -101,6 +101,7 @@ pub(super) fn addresses_in_image_settings(reader: &mut Reader<'_>, process: &Pro
 
     let includes_file =
         |copy: &Mount| copy.source_in_project().is_some_and(|source| path::is_below(&file, source));
+    // A second `COPY`, as in `COPY docker.yaml /app/config.yaml`, may overwrite the file.
     let may_be_replaced =
         image.files.iter().any(|copy| mentions_configuration(&copy.target) && !includes_file(copy));
     match image.files.iter().find(|copy| includes_file(copy)) {

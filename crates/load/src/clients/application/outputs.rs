@@ -86,7 +86,8 @@ impl<'m> ProgramIndex<'m> {
     }
 }
 
-/// Returns the output that a client's settings and variables describe. Each entry is a key and its value.
+/// Returns the topics that a client's settings and variables name, whether they may set a size limit, and whether they show a Java
+/// producer. Each entry is a key and its value.
 fn output_of_entries(entries: &[(&str, &Text)]) -> ProducerOutput {
     let value_by_key: HashMap<&str, &Text> = entries.iter().copied().collect();
 

@@ -67,6 +67,7 @@ fn may_add_login(sibling: &Neighbour, file: &Neighbour) -> bool {
         return false;
     }
 
+    // A profile has a name such as `application-dev.yml`. The main file, and a profile without an address, may apply together with `file`.
     let is_profile = path::file_name(&sibling.name).contains(['-', ':']);
     if !is_profile || bootstrap_address(sibling).is_none() {
         return true;

@@ -74,7 +74,8 @@ fn reporter_client(broker: &Node, reporter: &Reporter, classes: &Setting) -> Opt
     })
 }
 
-/// Returns the address of the broker's first listener, with the name and location of the `classes` setting.
+/// Returns the address of the broker's first listener, with the name and location of the `classes` setting. Returns `None` if some of the
+/// broker's settings are unknown, or if the listener may be a controller's.
 fn first_listener_address(broker: &Node, classes: &Setting) -> Option<NamedAddress> {
     if !broker.is_complete() {
         return None;
@@ -82,7 +83,7 @@ fn first_listener_address(broker: &Node, classes: &Setting) -> Option<NamedAddre
     let (_, listeners) = broker.listeners()?;
     let listener = listeners.iter().next()?;
 
-    // Skip a controller listener: the finding would not say that the reporter has a setting for its address.
+    // A controller listener is skipped: a finding about it would not tell the user that the reporter's own setting can fix the address.
     let controller_names = broker.settings.get("controller.listener.names")?;
     if controller_names.value.as_str().contains(listener.name) {
         return None;

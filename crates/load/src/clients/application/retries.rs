@@ -29,10 +29,12 @@ pub(super) fn may_survive_unavailable_broker(reader: &mut Reader<'_>, folder: &s
     }
 
     let mentions = |words: &[&str]| all_code.iter().any(|code| contains_any(code.as_str(), words));
+    // `startup` and `lifespan` are hooks that a framework runs when it starts.
     let connects_on_demand = mentions(&ON_DEMAND_FRAMEWORKS)
         && !mentions(&["startup", "lifespan"])
         && !all_code.iter().flat_map(|code| code.as_str().lines()).any(connects_on_import);
-    mentions(&RETRY_MARKERS) || connects_on_demand || !mentions(&["from kafka", "import kafka", "aiokafka"])
+    let imports_kafka_client = || mentions(&["from kafka", "import kafka", "aiokafka"]);
+    mentions(&RETRY_MARKERS) || connects_on_demand || !imports_kafka_client()
 }
 
 /// Returns `true` for a line that creates a client at module level, such as `producer = make_producer()`.

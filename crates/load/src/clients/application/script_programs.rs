@@ -10,7 +10,7 @@ use kraftlint_knowledge::neighbour::{self as programs, KnownProgram};
 use kraftlint_knowledge::version_number;
 
 /// Returns the programs that scripts start with a `--kafka.server` option, each both as a neighbour and as a client.
-/// A script that starts several known programs is skipped.
+/// A script is skipped if it starts several known programs, or if a container mounts it or is built from it.
 pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<(Neighbour, Client)> {
     let container_paths = LazyCell::new(|| paths_in_containers(model));
 

@@ -76,6 +76,7 @@ fn is_in_topic_constructor(text: &str, offset: usize) -> bool {
 
 /// Returns the number between the byte `start` and the next `)`, if there is nothing else.
 fn number_before_parenthesis(code: &Text, start: usize) -> Option<Text> {
+    // A replication factor is short, so a more distant parenthesis belongs to something else.
     const MAX_BYTES_TO_SEARCH: usize = 8;
 
     let length =

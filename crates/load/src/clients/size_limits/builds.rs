@@ -98,9 +98,12 @@ fn builds_by_image(model: &Model) -> HashMap<&str, Option<&ServiceBuild>> {
             && let Some(image) = known_image(process)
         {
             let entry: &mut Option<&ServiceBuild> = builds.entry(image.repository).or_insert(Some(build));
-            *entry = entry.filter(|earlier| {
-                earlier.dockerfile_path() == build.dockerfile_path() && earlier.folder == build.folder
-            });
+            let differs = |earlier: &ServiceBuild| {
+                earlier.dockerfile_path() != build.dockerfile_path() || earlier.folder != build.folder
+            };
+            if entry.is_some_and(differs) {
+                *entry = None;
+            }
         }
     }
     builds

@@ -105,16 +105,21 @@ impl OwnerClues {
         if let Some(profile) = spring_profile(text, heading) {
             self.profile = Some(profile.to_owned());
         }
-        self.topics.extend(topic(statement));
+        self.topics.extend(topic_in_statement(statement));
 
         let lists_brokers =
             has(&ADDRESS_KEYS) || contains_any(&relaxed_name(heading), &["bootstrapservers", "brokers"]);
-        if !lists_brokers {
+        if lists_brokers {
+            self.add_brokers(statement);
+            self.add_host_with_default_port(text);
+        } else {
+            // Under any other key, only the port suggests a broker.
             self.add_addresses(statement, is_typical_broker_port);
-            return;
         }
-        self.add_brokers(statement);
-        if let Some(host) = host_without_port(text) {
+    }
+
+    fn add_host_with_default_port(&mut self, statement: &str) {
+        if let Some(host) = host_without_port(statement) {
             self.brokers.insert(BrokerAddress { host: host.to_ascii_lowercase(), port: DEFAULT_BROKER_PORT });
         }
     }
@@ -124,6 +129,7 @@ impl OwnerClues {
         self.add_addresses(text, |_| true);
     }
 
+    /// Adds the addresses in `text` whose port passes `is_broker_port`, except for examples in prose.
     fn add_addresses(&mut self, text: Slice<'_>, is_broker_port: fn(u16) -> bool) {
         // In `${BROKERS:-kafka:9092}`, the `-` is not part of the host.
         let with_defaults = Text::decoded(text.as_str().replace(":-", ": "), text.span());
@@ -199,7 +205,7 @@ fn spring_profile<'t>(statement: &'t str, heading: &str) -> Option<&'t str> {
 }
 
 /// Returns the value of `--topic` or of a key that names a topic. A value that is not a literal topic name becomes a hole.
-fn topic(statement: Slice<'_>) -> Option<Text> {
+fn topic_in_statement(statement: Slice<'_>) -> Option<Text> {
     let value = match statement.as_str().split_once("--topic") {
         Some((_, rest)) => rest.trim_start_matches('=').split_whitespace().next()?,
         None => topic_key_value(statement.as_str())?,

@@ -23,7 +23,7 @@ pub(super) struct ClientLimit<'m> {
 }
 
 /// Returns the clients of all `clusters`.
-pub(super) fn all<'m>(model: &'m Model, clusters: &Clusters) -> Vec<ClusterClient<'m>> {
+pub(super) fn assigned_clients<'m>(model: &'m Model, clusters: &Clusters) -> Vec<ClusterClient<'m>> {
     let mut cluster_clients = Vec::new();
     for (reference, group) in clusters.entries() {
         let cluster = if group.nodes.is_empty() { None } else { Some(reference) };
@@ -39,7 +39,7 @@ pub(super) fn all<'m>(model: &'m Model, clusters: &Clusters) -> Vec<ClusterClien
 }
 
 /// Returns the limits in the producer settings of the `cluster_clients`.
-pub(super) fn limits<'m>(cluster_clients: &'m [ClusterClient<'m>]) -> Vec<ClientLimit<'m>> {
+pub(super) fn producer_limits<'m>(cluster_clients: &'m [ClusterClient<'m>]) -> Vec<ClientLimit<'m>> {
     let mut limits = Vec::new();
     for cluster_client in cluster_clients {
         for setting in
@@ -53,6 +53,7 @@ pub(super) fn limits<'m>(cluster_clients: &'m [ClusterClient<'m>]) -> Vec<Client
     limits
 }
 
+/// Describes a client's `max.request.size` setting as a mention, with its size, its profile and the client's container.
 fn mention_for_setting(setting: &Setting, client: &Client) -> Option<LimitMention> {
     let key = setting.name.as_str();
     let mention = LimitMention::for_producer(key, setting.value.span())?;

@@ -44,7 +44,7 @@ pub(super) fn open_producer_files(reader: &mut Reader<'_>, model: &Model) -> Vec
     opened
 }
 
-/// Returns the first producer in a file that names no limit.
+/// Returns the first producer in `file`, unless the file names a limit, or its library is unknown or has no limit.
 ///
 /// The mention stands in for the missing limit, so that the producer can be matched with clusters like any other.
 pub(super) fn find_producer(reader: &Reader<'_>, file: FileId) -> Option<(LimitMention, DefaultProducer)> {
@@ -58,10 +58,11 @@ pub(super) fn find_producer(reader: &Reader<'_>, file: FileId) -> Option<(LimitM
     let place = Span::new(file, first_producer_name(text)?);
 
     let clues = FileOutline::new(&code).common_clues();
-    let is_whole = clues.names_brokers && !contains_any(text, &EXTERNAL_SETTINGS_PATTERNS);
+    // Code that does not name the brokers gets at least that setting from elsewhere.
+    let has_all_settings = clues.names_brokers && !contains_any(text, &EXTERNAL_SETTINGS_PATTERNS);
     let name = reader.names.below_root(reader.sources.name(file)).to_owned();
     let mention = LimitMention { clues: vec![clues], ..LimitMention::for_producer(MAX_REQUEST_SIZE, place)? };
-    Some((mention, DefaultProducer { name, place, key, has_all_settings: is_whole }))
+    Some((mention, DefaultProducer { name, place, key, has_all_settings }))
 }
 
 /// Returns the range of the first producer's class name, such as `AIOKafkaProducer` in `AIOKafkaProducer(…)`.

@@ -1,4 +1,4 @@
-//! Decides which files are searched for size limits, and opens them.
+//! Opens the files that are searched for size limits, and classifies files by their paths: application code, tests or third-party code.
 
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::contains_limit_name;

@@ -78,6 +78,8 @@ impl<'m> KnownLimitLines<'m> {
         index
     }
 
+    /// Indexes the clients' `message.max.bytes` keys and `max.request.size` settings. A plain number and any overridden value count as
+    /// modelled; any other value is an expression.
     fn add_client_settings(&mut self) {
         let (sources, clients) = (self.sources, &self.model.clients);
         for setting in clients.iter().filter_map(|client| client.settings.get("message.max.bytes")) {
@@ -105,7 +107,9 @@ impl<'m> KnownLimitLines<'m> {
                     continue;
                 };
                 let users = self.variables.entry(original_line(self.sources, text.span())).or_default();
-                if users.last().is_none_or(|(previous, _)| previous.deployment != container.deployment) {
+                let is_first_in_deployment =
+                    users.last().is_none_or(|(previous, _)| previous.deployment != container.deployment);
+                if is_first_in_deployment {
                     users.push((container, variable));
                 }
             }
@@ -171,14 +175,19 @@ impl<'m> KnownLimitLines<'m> {
             && headings
                 .iter()
                 .any(|heading| starts_with_any(heading, &["environment:", "command:", "entrypoint:"]));
-        let is_variable = headings.first() == Some(&"environment:")
-            && outline.text_before(mention.name.range.start).trim_matches([' ', '-', '"', '\'']).is_empty();
+        if !is_in_service || by_name::is_template(path) {
+            return false;
+        }
 
-        is_in_service
-            && !by_name::is_template(path)
-            && (!self.deployed_files.contains(&file) || is_variable)
-            && self.deployed_folders.contains(path::parent(path))
-            && !self.variables.contains_key(&original_line(self.sources, mention.place))
+        let is_variable_name = headings.first() == Some(&"environment:")
+            && outline.text_before(mention.name.range.start).trim_matches([' ', '-', '"', '\'']).is_empty();
+        // In a file that a project uses, only a variable can be shown to be overridden.
+        if self.deployed_files.contains(&file) && !is_variable_name {
+            return false;
+        }
+
+        let has_project_in_folder = self.deployed_folders.contains(path::parent(path));
+        has_project_in_folder && !self.variables.contains_key(&original_line(self.sources, mention.place))
     }
 
     /// Returns the places of the client settings that are not plain numbers and that share a line with the mention or its value.
@@ -187,7 +196,8 @@ impl<'m> KnownLimitLines<'m> {
         lines.into_iter().filter_map(|line| self.expressions.get(&line)).flatten().map(|value| value.span())
     }
 
-    /// Gives the mention the value that a tool or container receives according to the model.
+    /// Gives the mention the value that a tool or container receives according to the model. The owner becomes unclear if the mention is
+    /// a broker's key in a client's settings.
     ///
     /// A container variable yields one mention for each deployment, because each may give it a different value.
     pub(super) fn resolve(&self, mut mention: LimitMention) -> Vec<LimitMention> {
@@ -204,6 +214,8 @@ impl<'m> KnownLimitLines<'m> {
             .collect()
     }
 
+    /// Returns the mention with its container, that container's clues, and the number in its `variable`. On a broker's container, a
+    /// producer's limit may get an unclear owner.
     fn resolve_in_container(
         &self,
         mut mention: LimitMention,
@@ -221,6 +233,7 @@ impl<'m> KnownLimitLines<'m> {
     }
 }
 
+/// Makes `value` the mention's size if it is a plain number. The mention then no longer depends on a variable or another limit.
 fn set_size_if_number(mention: &mut LimitMention, value: Option<&Text>) {
     if let Some(size) = value.and_then(|value| MentionedSize::parse(&mention.name, value)) {
         mention.size = Some(size);

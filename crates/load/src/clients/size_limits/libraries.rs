@@ -1,4 +1,5 @@
 //! Finds producer limits that are set under a key which the producer's library does not have, and so refuses or ignores.
+//! To do so, this module recognises the library that a file uses, and knows the key of each library.
 //!
 //! Sources: runs of librdkafka 2.16.0; the options of kafka-python 3.0, aiokafka 0.15 and kafkajs 2.2.4.
 
@@ -164,6 +165,7 @@ impl<'m> ForeignLimitFinder<'m> {
         ForeignLimitFinder { reader, model, names_in_code, manifests: HashMap::default() }
     }
 
+    /// Returns the first producer's limit among the `names` in `file` that reaches none of the libraries that it may be for.
     fn find_in_file(&mut self, file: FileId, names: &[LimitName]) -> Option<ForeignLimit> {
         let path = self.reader.sources.name(file);
         let is_source = by_name::is_source_code(path);
@@ -202,8 +204,10 @@ impl<'m> ForeignLimitFinder<'m> {
     fn may_reach_library(&self, library: &Library, mention: &LimitMention, path: &str) -> bool {
         let name = mention.name.written.as_str();
         if !by_name::is_source_code(path) {
-            return !ends_with_any(name, &VERBATIM_KEYS) || library.accepts_key(name);
+            let may_be_translated = !ends_with_any(name, &VERBATIM_KEYS);
+            return may_be_translated || library.accepts_key(name);
         }
+        // Code such as `{"max.request.size": 5000000}` passes the key on as it is.
         if VERBATIM_KEYS.contains(&name) && mention.size.is_some() {
             return library.accepts_key(name);
         }

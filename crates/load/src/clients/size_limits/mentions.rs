@@ -15,7 +15,8 @@ use crate::shared::search::name_uses::NameSearch;
 use kraftlint_knowledge::neighbour::connect;
 use kraftlint_knowledge::neighbour::variables::relaxed_name;
 
-/// Returns the open files that contain names of limits, each with those names, sorted by path.
+/// Returns the open files that contain names of limits, each with those names, sorted by path. Files that were set aside, and
+/// third-party or generated code, are skipped.
 pub(super) fn names_by_file(reader: &Reader<'_>, model: &Model) -> Vec<(FileId, Vec<LimitName>)> {
     let set_aside: HashSet<FileId> = model.selection.set_aside.iter().map(|entry| entry.place.file).collect();
     let mut by_file = Vec::new();
@@ -108,6 +109,7 @@ pub(super) fn read(
         LimitValue::Unknown => {}
         // Without a value, a name such as `message.max.bytes` does not show whose limit it is.
         LimitValue::Absent if name.has_shared_stem() => return None,
+        // Prose only talks about a limit.
         LimitValue::Absent
             if !by_name::is_source_code_or_sql(path) && is_between_words(&name, code.as_str()) =>
         {
@@ -122,7 +124,7 @@ pub(super) fn read(
     Some(LimitMention {
         compresses: compresses_by_default(&full_key, outline, offset),
         full_key,
-        profile: profile(&name, outline),
+        profile: profile_or_stage(&name, outline),
         clues: vec![outline.clues_at(offset), outline.common_clues()],
         topic: if may_create_topic { topics::created_at(code, offset, outline.constants()) } else { None },
         size,
@@ -199,7 +201,7 @@ fn is_getter(name: &LimitName, code: &str) -> bool {
 }
 
 /// Returns the profile in Quarkus's `%prod.key`, or else the stage in the heading of an enclosing block, such as `production:`.
-fn profile(name: &LimitName, outline: &FileOutline<'_>) -> Option<String> {
+fn profile_or_stage(name: &LimitName, outline: &FileOutline<'_>) -> Option<String> {
     if outline.text_before(name.range.start).trim() == "%" {
         return name.written.split('.').next().map(str::to_owned);
     }
@@ -224,6 +226,7 @@ fn is_key_in_custom_yaml(mention: &LimitMention, code: &Text, outline: &FileOutl
         return false;
     }
 
+    // An unclear owner is accepted in a file such as `topics.yaml`.
     let is_for_kafka = mention.owner != LimitOwner::Unclear || path.contains("topic");
     is_key && is_for_kafka && mention.size.is_some()
 }

@@ -5,8 +5,7 @@
 //! sizes from passing.
 //!
 //! [`search`] runs the steps: [`mentions`] finds the limits, [`programs`] describes the program that has each limit,
-//! [`producer_targets`] picks the
-//! clusters that the program may write to, and [`collector`] records the results for the model.
+//! [`producer_targets`] picks the clusters that the program may write to, and [`collector`] records the results for the model.
 
 mod builds;
 mod clues;

@@ -73,7 +73,7 @@ impl<'t> FileOutline<'t> {
             let text = code.slice().range(range.clone());
             let block = open_blocks.enter(outline.statements.len(), depth(text.as_str()));
             let parent = block.and_then(|index| outline.statements.get(index));
-            let heading = parent.map_or("", |parent| outline.context(parent.range.clone()));
+            let heading = parent.map_or("", |parent| outline.context_text(parent.range.clone()));
 
             let mut part = parent.map_or(document_part, |parent| parent.part);
             if starts_part(text.as_str(), heading) {
@@ -114,21 +114,21 @@ impl<'t> FileOutline<'t> {
     }
 
     /// Returns the text in `range`, cut to its last [`MAX_CONTEXT_LENGTH`] bytes.
-    fn context(&self, range: Range<usize>) -> &'t str {
+    fn context_text(&self, range: Range<usize>) -> &'t str {
         let earliest = range.start.max(range.end.saturating_sub(MAX_CONTEXT_LENGTH));
         (earliest..range.end).find_map(|start| self.code.get(start..range.end)).unwrap_or_default()
     }
 
     /// Returns the text that precedes `offset` in its statement.
     pub(super) fn text_before(&self, offset: usize) -> &'t str {
-        self.statement_at(offset).map_or("", |statement| self.context(statement.range.start..offset))
+        self.statement_at(offset).map_or("", |statement| self.context_text(statement.range.start..offset))
     }
 
     /// Returns the headings of the blocks around `offset`, from the inside out.
     pub(super) fn headings(&self, offset: usize) -> impl Iterator<Item = &'t str> {
         let ancestors =
             std::iter::successors(self.statement_at(offset), |inner| self.statements.get(inner.block?));
-        ancestors.skip(1).map(|statement| self.context(statement.range.clone()))
+        ancestors.skip(1).map(|statement| self.context_text(statement.range.clone()))
     }
 
     /// Returns the joined keys of the blocks around `offset`, such as `outputkafka` below `output:` and `kafka:`.
@@ -155,7 +155,7 @@ impl<'t> FileOutline<'t> {
     /// Returns the key of each statement, with its [`Self::key_prefix`].
     pub(super) fn full_keys(&self) -> HashSet<String> {
         let full_key = |statement: &Statement| {
-            self.key_prefix(statement.range.start) + &leading_key(self.context(statement.range.clone()))
+            self.key_prefix(statement.range.start) + &leading_key(self.context_text(statement.range.clone()))
         };
         self.statements.iter().map(full_key).collect()
     }
@@ -218,6 +218,7 @@ fn starts_part(statement: &str, heading: &str) -> bool {
 fn is_web_server_key(key: &str) -> bool {
     const PREFIXES: [&str; 8] =
         ["http", "cors", "allowedorigins", "allowedhosts", "ratelimit", "listenaddr", "grpc", "jwt"];
+    // The key is `port` itself, or a key such as `serverport`.
     let is_port = matches!(key.strip_suffix("port"), Some("" | "api" | "app" | "listen" | "server" | "web"));
     is_port || (starts_with_any(key, &PREFIXES) && !key.ends_with("proxy"))
 }

@@ -53,6 +53,7 @@ impl<'m> SearchInputs<'m> {
     }
 }
 
+/// Finds the limits in the open files and in the settings of clients, and assigns them to the `clusters`.
 fn search(
     reader: &Reader<'_>,
     model: &Model,
@@ -64,8 +65,8 @@ fn search(
         return CollectedLimits::default();
     }
 
-    let cluster_clients = cluster_client::all(model, clusters);
-    let client_limits = cluster_client::limits(&cluster_clients);
+    let cluster_clients = cluster_client::assigned_clients(model, clusters);
+    let client_limits = cluster_client::producer_limits(&cluster_clients);
     let known_lines = KnownLimitLines::new(&reader.sources, model, clusters, &names_by_file);
     let topics_by_file =
         inputs.senders.topics_by_file(reader, files_with_limits(&names_by_file, &client_limits));

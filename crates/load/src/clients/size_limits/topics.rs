@@ -19,7 +19,7 @@ pub(super) fn sent_to(code: &Text) -> Vec<Text> {
 
     let mut topics = Vec::new();
     for (offset, call) in SEND_CALLS.iter().flat_map(|call| code.as_str().match_indices(call)) {
-        let arguments = arguments(code, offset);
+        let arguments = from_first_argument(code, offset);
         let first_argument = arguments.as_str().split([',', ')']).next().unwrap_or_default();
         // `.send(record)` names no topic, because `new ProducerRecord` has already done so.
         if creates_records && call == ".send(" && first_argument.to_ascii_lowercase().contains("record") {
@@ -44,11 +44,11 @@ pub(super) fn created_at(code: &Text, limit_offset: usize, constants: &Constants
             return None;
         }
     }
-    topic_argument(code, arguments(code, call_offset), constants).map(|name| name.to_string())
+    topic_argument(code, from_first_argument(code, call_offset), constants).map(|name| name.to_string())
 }
 
 /// Returns the rest of the code after the first `(` from `call_offset` on.
-fn arguments(code: &Text, call_offset: usize) -> Slice<'_> {
+fn from_first_argument(code: &Text, call_offset: usize) -> Slice<'_> {
     let call = code_from(code, call_offset);
     call.split_once(b'(').map_or(call, |(_, arguments)| arguments.trim())
 }

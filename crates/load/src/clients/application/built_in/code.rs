@@ -37,13 +37,13 @@ impl<'a> ImageCode<'a> {
 
     /// Returns `true` if a line has both an HTTP URL and the word `registry`.
     pub(super) fn has_registry_url(&mut self, reader: &mut Reader<'_>) -> bool {
-        self.lines(reader)
+        self.code_lines(reader)
             .any(|line| line.contains("\"http") && line.to_ascii_lowercase().contains("registry"))
     }
 
     /// Returns `true` if the code uses Spring's Kafka support, and leaves it to the auto-configuration to find the brokers.
     pub(super) fn relies_on_spring_for_brokers(&mut self, reader: &mut Reader<'_>) -> bool {
-        let mut mentions = |words: &[&str]| self.lines(reader).any(|line| contains_any(line, words));
+        let mut mentions = |words: &[&str]| self.code_lines(reader).any(|line| contains_any(line, words));
         mentions(&["@KafkaListener", "KafkaTemplate"]) && !mentions(&CUSTOM_CONFIGURATION_MARKERS)
     }
 
@@ -54,16 +54,16 @@ impl<'a> ImageCode<'a> {
         model: &Model,
         container: ProcessRef,
     ) -> bool {
-        self.files(reader).iter().any(|code| {
+        self.read_files(reader).iter().any(|code| {
             has_working_address(model, container, code) || sets_brokers_for_profile(code.as_str())
         })
     }
 
-    fn lines(&mut self, reader: &mut Reader<'_>) -> impl Iterator<Item = &str> {
-        self.files(reader).iter().flat_map(|code| code.as_str().lines())
+    fn code_lines(&mut self, reader: &mut Reader<'_>) -> impl Iterator<Item = &str> {
+        self.read_files(reader).iter().flat_map(|code| code.as_str().lines())
     }
 
-    fn files(&mut self, reader: &mut Reader<'_>) -> &[Text] {
+    fn read_files(&mut self, reader: &mut Reader<'_>) -> &[Text] {
         self.files.get_or_insert_with(|| {
             let is_code = |name: &str| ends_with_any(name, &by_name::FRAMEWORK_CODE_EXTENSIONS);
             let all_paths = self.all_paths.get_or_init(|| reader.files.listed(&is_code));

@@ -71,6 +71,7 @@ pub(super) fn find(
     connections
 }
 
+/// Returns `true` if the process has a container of its own, and is not a template, a node, a proxy or a monitor.
 fn is_application_container(
     reader: &mut Reader<'_>,
     model: &Model,

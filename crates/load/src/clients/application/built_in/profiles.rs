@@ -24,6 +24,7 @@ pub(super) fn read_profile_entries(
 
     match first_value(variables, &[SPRING_PROFILE_VARIABLE]) {
         Some(profile) => read_spring_profile(reader, main_file, profile),
+        // Without an active profile, Spring uses the profile `default`.
         None if find_spring_files(reader, main_file, "application-default").is_empty() => Some(Vec::new()),
         None => read_spring_profile(reader, main_file, "default"),
     }

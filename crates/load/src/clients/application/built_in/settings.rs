@@ -1,4 +1,5 @@
-//! Works out the effective settings in the image of a Spring, Quarkus, Micronaut or .NET application.
+//! Works out the effective settings in the image of a Spring, Quarkus, Micronaut or .NET application, and the broker and Schema Registry
+//! addresses in them.
 //!
 //! The settings are only used if no variable, option, start script or mounted file may replace them. The entries of the active profile
 //! take precedence over those of the main file.
@@ -63,6 +64,8 @@ impl ImageSettings {
     }
 
     /// Adds the entries of a profile. Its broker and registry addresses replace those of the main file.
+    ///
+    /// If the profile has no key for the brokers, its keys are also added to the variables, without values.
     fn apply_profile(&mut self, profile_entries: Vec<ProgramEntry>) {
         if profile_entries.iter().any(|entry| may_hold_servers(entry.key.as_str())) {
             self.entries.retain(|entry| !may_hold_servers(entry.key.as_str()));
@@ -114,12 +117,12 @@ impl ImageSettings {
 
     /// Returns `true` if a variable sets `key`, or fills a placeholder in `value`, such as `${BROKERS:localhost:9092}`.
     fn is_overridden_by_variable(&self, key: &str, value: &str) -> bool {
-        let key = normalise(key.strip_prefix(QUARKUS_PROD_PREFIX).unwrap_or(key));
+        let key = relaxed_uppercase(key.strip_prefix(QUARKUS_PROD_PREFIX).unwrap_or(key));
         // A key such as `spring.kafka.consumer.bootstrap-servers` takes precedence over the general one.
         let is_general_spring_key = key.starts_with("SPRINGKAFKABOOTSTRAP");
 
         self.variables.iter().any(|ImageVariable { name, .. }| {
-            normalise(without_index(name)) == key
+            relaxed_uppercase(without_index(name)) == key
                 || has_placeholder_for(value, name)
                 || (is_general_spring_key && name.starts_with("SPRING_KAFKA") && may_hold_servers(name))
         })
@@ -146,10 +149,9 @@ impl ImageSettings {
     /// Returns the literal Schema Registry URLs that the application uses. The list is empty if a variable may override them, or if
     /// they differ, so that it is unknown which one takes effect.
     pub(super) fn registry_urls(&self) -> Vec<NamedAddress> {
-        let is_overridden = self
-            .variables
-            .iter()
-            .any(|variable| !variable.value.is_empty() && normalise(&variable.name).contains("REGISTRY"));
+        let is_overridden = self.variables.iter().any(|variable| {
+            !variable.value.is_empty() && relaxed_uppercase(&variable.name).contains("REGISTRY")
+        });
         let urls = || self.entries.iter().filter(|entry| is_registry_url(entry));
         let urls_differ =
             urls().zip(urls().skip(1)).any(|(url, next)| url.value.as_str() != next.value.as_str());
@@ -214,21 +216,21 @@ fn entry_may_set_brokers(entry: &ProgramEntry) -> bool {
 }
 
 fn mentions_brokers(name: &str) -> bool {
-    contains_any(&normalise(name), &["BOOTSTRAP", "BROKER"])
+    contains_any(&relaxed_uppercase(name), &["BOOTSTRAP", "BROKER"])
 }
 
 fn is_registry_url(entry: &ProgramEntry) -> bool {
-    normalise(entry.key.as_str()).ends_with("SCHEMAREGISTRYURL")
+    relaxed_uppercase(entry.key.as_str()).ends_with("SCHEMAREGISTRYURL")
 }
 
 /// Returns `true` if `value` contains `${name}` or `${name:default}`, in any spelling of `name`.
 fn has_placeholder_for(value: &str, name: &str) -> bool {
     let mut placeholder_names = value.split("${").skip(1).filter_map(|rest| rest.split([':', '}']).next());
-    placeholder_names.any(|placeholder| normalise(placeholder) == normalise(name))
+    placeholder_names.any(|placeholder| relaxed_uppercase(placeholder) == relaxed_uppercase(name))
 }
 
 /// Returns the letters and digits of a name in upper case, so that `spring.kafka.bootstrap-servers` equals
 /// `SPRING_KAFKA_BOOTSTRAPSERVERS`.
-fn normalise(name: &str) -> String {
+fn relaxed_uppercase(name: &str) -> String {
     name.chars().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_uppercase()).collect()
 }

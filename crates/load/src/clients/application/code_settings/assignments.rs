@@ -1,4 +1,5 @@
-//! Finds the places in source code that assign a value to a setting of a Kafka client.
+//! Finds the places in source code that assign a value to a setting of a Kafka client, and detects files in which only some
+//! of several clients authenticate.
 
 use std::ops::Range;
 

@@ -50,7 +50,7 @@ pub(super) fn kafkajs_protocol(
     }
 
     let sasl = assignments.iter().find(|assignment| assignment.key == MECHANISM);
-    combine(sasl, find_tls(tokens, Library::KafkaJs))
+    protocol_from_options(sasl, find_tls(tokens, Library::KafkaJs))
 }
 
 /// Returns the protocol that follows from sarama's `Net.SASL.Enable` and `Net.TLS.Enable`. Returns `None` if it is PLAINTEXT or unknown,
@@ -65,7 +65,7 @@ pub(super) fn sarama_protocol(
     }
 
     let sasl = (switch.value.as_deref() == Some("true")).then_some(switch);
-    combine(sasl, find_tls(tokens, Library::Sarama))
+    protocol_from_options(sasl, find_tls(tokens, Library::Sarama))
 }
 
 fn has_unknown_sasl_option(assignments: &[CodeAssignment]) -> bool {
@@ -74,8 +74,8 @@ fn has_unknown_sasl_option(assignments: &[CodeAssignment]) -> bool {
     })
 }
 
-/// Returns the protocol of a client whose `sasl` is enabled by that assignment, if any.
-fn combine(sasl: Option<&CodeAssignment>, tls: Tls) -> Option<ImpliedProtocol> {
+/// Returns the protocol for these options, or `None` if it is PLAINTEXT or unknown. `sasl` is the assignment that enables SASL.
+fn protocol_from_options(sasl: Option<&CodeAssignment>, tls: Tls) -> Option<ImpliedProtocol> {
     let (name, range) = match (sasl, tls) {
         (Some(sasl), Tls::Enabled(_)) => ("SASL_SSL", sasl.value_range.clone()),
         (Some(sasl), Tls::Disabled) => ("SASL_PLAINTEXT", sasl.value_range.clone()),
@@ -121,6 +121,7 @@ fn is_in_kafkajs_options(tokens: &CodeTokens<'_>, index: usize) -> bool {
     }
 
     let Some(open) = tokens.enclosing_brace(index) else { return false };
+    // The two tokens before the brace are `Kafka` and `(`.
     let is_constructor_argument = open.checked_sub(2).is_some_and(|callee| tokens.text(callee) == "Kafka");
     is_constructor_argument || tokens.inside_braces(open).any(|inner| tokens.text(inner) == "brokers")
 }

@@ -59,7 +59,7 @@ pub(super) fn find(code: &Text) -> CodeSettings {
         assignments.extend(find_kafkajs_sasl_options(&tokens));
     }
 
-    // It is then unknown which of the clients in the file the settings belong to.
+    // If only some clients in the file authenticate, it is unknown which of them the settings belong to.
     let is_ambiguous = has_more_clients_than_logins(&tokens, &assignments);
 
     let mut settings = KafkaSettings::default();
@@ -104,6 +104,7 @@ fn defaults_to_plaintext(code: &str) -> bool {
         return false;
     }
 
+    // sarama ignores credentials unless SASL is enabled.
     let has_unused_sarama_credentials =
         code.contains("Net.SASL.User") && !contains_any(code, &["SASL.Enable", "TLS.Enable"]);
     has_unused_sarama_credentials || contains_any(code, &PLAINTEXT_LIBRARY_MARKERS)
@@ -186,6 +187,10 @@ mod tests {
         ] {
             assert_eq!(describe_login("a.py", code), "? - - -", "{code}");
         }
+    }
+
+    #[test]
+    fn the_main_guard_of_python_is_not_a_condition() {
         let main = "if __name__ == '__main__':\n    c['security.protocol'] = 'SASL_SSL'\n";
         assert_eq!(describe_login("a.py", main), "SASL_SSL - - -");
     }

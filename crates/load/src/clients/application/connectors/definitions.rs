@@ -60,6 +60,7 @@ impl ConnectorFile {
 
 /// Returns the keys that a command may add, such as `value.converter` for `jq '.config["value.converter"] = $class'`.
 fn added_keys(edit: &ScriptEdit) -> impl Iterator<Item = Slice<'_>> {
+    // Between double quotes, every second piece is a string. A connector's key has only lower-case letters and dots.
     let quoted_strings = edit.words.iter().flat_map(|word| word.slice().split(b'"').skip(1).step_by(2));
     quoted_strings.filter(|key| {
         key.as_str().contains('.')

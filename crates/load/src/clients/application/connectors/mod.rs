@@ -124,6 +124,7 @@ fn read_client(
     connectors: &[Connector],
     worker: ProcessRef,
 ) -> Option<Client> {
+    // If no connector could be parsed, all addresses in the file are assumed to be used.
     let is_used =
         |key: &str| connectors.is_empty() || connectors.iter().any(|connector| connector.uses_key(key));
     let has_placeholder = |value: &str| value.contains(['$', '{', '<', '\'']);

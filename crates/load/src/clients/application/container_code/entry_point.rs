@@ -39,7 +39,8 @@ impl ContainerCode<'_> {
         self.find_only_address(reader, address_in_file)
     }
 
-    /// Returns the address in `entry_point`, or else in the first of its imports that has one.
+    /// Returns the address in `entry_point`, or else in the first of its imports that has one. Returns `None` if the program shows no
+    /// sign of using Kafka.
     fn find_from_entry_point(
         &self,
         reader: &mut Reader<'_>,

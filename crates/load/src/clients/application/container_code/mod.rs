@@ -154,8 +154,8 @@ fn host_paths(process: &Process) -> impl Iterator<Item = &str> {
     build_context(process).into_iter().chain(process.mounts.iter().filter_map(bind_source))
 }
 
-/// Returns `localhost:9092` for a NestJS application that uses the Kafka transport without naming any brokers.
-/// That is the default of NestJS's `ClientKafka` and `ServerKafka`.
+/// Returns `localhost:9092` for a NestJS application that uses the Kafka transport, and has neither a variable for Kafka nor client
+/// options in its code. That is the default of NestJS's `ClientKafka` and `ServerKafka`.
 fn nestjs_default(reader: &mut Reader<'_>, files: &[&String], process: &Process) -> Option<NamedAddress> {
     if process.environment.iter().any(|variable| variable.name.as_str().contains("KAFKA")) {
         return None;

@@ -52,9 +52,7 @@ impl BuildFiles {
         let mut other_programs: HashSet<&str> =
             entry_points.filter_map(|file| project_folder(file)).collect();
         other_programs.retain(|folder| {
-            !path::is_below(folder, own_project.folder)
-                && *folder != own_project.folder
-                && !is_referenced(path::file_name(folder))
+            !path::is_below(folder, own_project.folder) && !is_referenced(path::file_name(folder))
         });
 
         files.retain(|file| project_folder(file).is_none_or(|folder| !other_programs.contains(folder)));

@@ -89,6 +89,7 @@ fn read_login(
         }
     }
 
+    // Producer and consumer settings are only taken from the code, or else from a mounted file, if the client has none yet.
     let mut embedded_clients = Vec::new();
     if client.embedded_clients.is_empty() {
         embedded_clients = compared_settings_by_kind(&code_settings);

@@ -15,14 +15,21 @@ use kraftlint_reading::comments;
 pub(super) struct OtherLoginSearch<'m> {
     model: &'m Model,
     container_logins: ContainerLogins<'m>,
-    /// For each folder that was searched, the last file found that may configure a login, or `None` if the folder has no such file.
-    /// This is cached, because many clients may be in one folder.
-    login_file_by_folder: HashMap<String, Option<FileId>>,
+    /// The result for each folder that was searched. This is cached, because many clients may be in one folder.
+    searched_folders: HashMap<String, FolderLogin>,
+}
+
+/// The result of searching a folder.
+enum FolderLogin {
+    /// No file in the folder configures a login.
+    Absent,
+    /// The last file found that may configure a login.
+    InFile(FileId),
 }
 
 impl<'m> OtherLoginSearch<'m> {
     pub(super) fn new(model: &'m Model, container_logins: ContainerLogins<'m>) -> Self {
-        Self { model, container_logins, login_file_by_folder: HashMap::default() }
+        Self { model, container_logins, searched_folders: HashMap::default() }
     }
 
     /// Returns `true` if `client` may have unread authentication or encryption settings. `code_file` is the source file from which
@@ -88,9 +95,10 @@ impl<'m> OtherLoginSearch<'m> {
         folder: &str,
         read_files: &[FileId],
     ) -> bool {
-        match self.login_file_by_folder.get(folder) {
-            Some(None) => return false,
-            Some(Some(file)) if !read_files.contains(file) => return true,
+        match self.searched_folders.get(folder) {
+            Some(FolderLogin::Absent) => return false,
+            Some(FolderLogin::InFile(file)) if !read_files.contains(file) => return true,
+            // If this client has read the cached file, another file may still have a login.
             _ => {}
         }
 
@@ -99,12 +107,12 @@ impl<'m> OtherLoginSearch<'m> {
             return true;
         }
 
-        self.login_file_by_folder.insert(folder.to_owned(), None);
+        self.searched_folders.insert(folder.to_owned(), FolderLogin::Absent);
         for path in &paths {
             if file_may_have_login(files, path)
                 && let Some(file) = files.reader.sources.find(path)
             {
-                self.login_file_by_folder.insert(folder.to_owned(), Some(file));
+                self.searched_folders.insert(folder.to_owned(), FolderLogin::InFile(file));
                 if !read_files.contains(&file) {
                     return true;
                 }
@@ -151,6 +159,7 @@ fn mount_may_have_login(files: &mut ClientFiles<'_, '_>, mount: &Mount) -> bool 
     }
 }
 
+/// Returns `true` if a client's file may configure a login. A relevant file that is unreadable or too large is assumed to do so.
 fn file_may_have_login(files: &mut ClientFiles<'_, '_>, path: &str) -> bool {
     // This cached keyword search rules out most files without opening them.
     if source_code::content_if_relevant(files.reader, path).is_none() {

@@ -40,7 +40,7 @@ pub(super) fn best_addresses(
     let container = Container { model, process_ref, process };
 
     let in_process = addresses_in_process(deployment, process);
-    if let Some(brokers) = container.select(&in_process, is_broker_address) {
+    if let Some(brokers) = container.passing_addresses(&in_process, is_broker_address) {
         return Some(brokers);
     }
     if let Some(controllers) = container.controllers_used_as_brokers(&in_process) {
@@ -49,7 +49,7 @@ pub(super) fn best_addresses(
 
     let in_mounts = addresses_in_mounts(reader, process, settings_files);
     container
-        .select(&in_mounts, leads_to_broker)
+        .passing_addresses(&in_mounts, leads_to_broker)
         .or_else(|| container.mistaken_addresses(reader, in_process, in_mounts))
         .or_else(|| container.brokers_in_image(reader))
         .or_else(|| Some(vec![default_address(model, process_ref, process)?]))
@@ -64,7 +64,7 @@ struct Container<'m> {
 
 impl Container<'_> {
     /// Returns the `candidates` that pass `test`, or `None` if none does.
-    fn select(&self, candidates: &[NamedAddress], test: AddressTest) -> Option<Vec<NamedAddress>> {
+    fn passing_addresses(&self, candidates: &[NamedAddress], test: AddressTest) -> Option<Vec<NamedAddress>> {
         let passing = candidates.iter().filter(|(_, address)| test(self.model, self.process_ref, address));
         let selected: Vec<NamedAddress> = passing.cloned().collect();
         if selected.is_empty() { None } else { Some(selected) }
@@ -75,7 +75,7 @@ impl Container<'_> {
         let is_for_brokers = |name: &str| is_message_queue_setting(name) && !mentions_controllers(name);
         let for_brokers =
             Vec::from_iter(candidates.iter().filter(|(name, _)| is_for_brokers(name.as_str())).cloned());
-        let controllers = self.select(&for_brokers, uses_controller_port)?;
+        let controllers = self.passing_addresses(&for_brokers, uses_controller_port)?;
 
         // Monitors, proxies and admin tools connect to a controller's port on purpose.
         if self.process.actions().operands().any(|word| mentions_controllers(word.as_str())) {
@@ -108,7 +108,7 @@ impl Container<'_> {
             candidates.extend(in_mounts);
         }
         for typical_mistake in [is_misplaced_localhost, uses_published_port, uses_zookeeper_port] {
-            if let Some(mistaken) = self.select(&candidates, typical_mistake) {
+            if let Some(mistaken) = self.passing_addresses(&candidates, typical_mistake) {
                 return Some(mistaken);
             }
         }
@@ -118,7 +118,7 @@ impl Container<'_> {
             .retain(|(name, _)| is_clearly_for_brokers(name.as_str()) || is_servers_option(name.as_str()));
         [candidates, self.literal_addresses_of_known_program(), after_bootstrap_key]
             .iter()
-            .find_map(|candidates| self.select(candidates, resembles_broker_address))
+            .find_map(|candidates| self.passing_addresses(candidates, resembles_broker_address))
     }
 
     /// Returns the addresses in the image's settings file and command that reach a broker by its service name. `localhost` in an image
@@ -130,7 +130,7 @@ impl Container<'_> {
 
         let mut in_image = addresses_in_image_settings(reader, self.process);
         in_image.extend(addresses_in_image_command(reader, self.process));
-        self.select(&in_image, |model, from, address| {
+        self.passing_addresses(&in_image, |model, from, address| {
             has_node_as_host(model, from, address) && leads_to_broker(model, from, address)
         })
     }

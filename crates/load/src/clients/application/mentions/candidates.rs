@@ -56,7 +56,8 @@ pub(super) fn addresses_in_image_command(reader: &mut Reader<'_>, process: &Proc
     addresses_in_commands(&script::parse_argv(&argv).without_messages())
 }
 
-/// Returns the addresses in the values of variables, each with the name of its variable.
+/// Returns the addresses in the values of variables, each with the name of its variable. Variables that have one of the
+/// [`NON_CLIENT_WORDS`], or that come from a shared env file, are skipped.
 fn addresses_in_variables(deployment: &Deployment, process: &Process) -> Vec<NamedAddress> {
     let mut candidates = Vec::new();
     for variable in &process.environment {
@@ -115,7 +116,8 @@ fn port_for_host_variable<'p>(process: &'p Process, host_variable: &str) -> Opti
     variable.value.as_ref().filter(|port| port.as_str().trim().parse::<u16>().is_ok())
 }
 
-/// Returns the addresses in the words of commands, each with the last option before it, or else with its own word.
+/// Returns the addresses in the words of commands, each with the last option before it, or else with its own word. The arguments of
+/// [`PORT_PROBES`] are skipped.
 fn addresses_in_commands(script: &Script) -> Vec<NamedAddress> {
     let mut candidates = Vec::new();
     for command in &script.commands {

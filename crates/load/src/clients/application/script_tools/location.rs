@@ -22,6 +22,7 @@ pub(super) struct StandaloneScript<'m> {
     pub(super) starts_containers: bool,
 }
 
+/// Returns the scripts that may use Kafka, except for rendered templates and for scripts that a container may run.
 pub(super) fn find_standalone_scripts<'m>(
     reader: &Reader<'_>,
     model: &'m Model,

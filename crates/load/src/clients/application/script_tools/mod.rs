@@ -63,9 +63,11 @@ fn tool_invocations(
     let mut tools = Vec::new();
     for call in calls {
         // A script that addresses a broker by its container name is probably copied into a container.
-        let is_on_host = !clues.may_resolve_container_names(&script_path)
-            && (script.starts_containers
-                || (!may_run_in_container && has_only_loopback_addresses(&call.servers)));
+        let seems_to_run_on_host = || {
+            script.starts_containers || (!may_run_in_container && has_only_loopback_addresses(&call.servers))
+        };
+        // With entries in `/etc/hosts`, the host may resolve container names, so the tool is not checked as running on the host.
+        let is_on_host = !clues.may_resolve_container_names(&script_path) && seems_to_run_on_host();
         let runner = ToolRunner::Script { name: name.to_owned(), folder: folder.to_owned(), is_on_host };
         let settings =
             settings_files.settings_for(reader, &call).or_else(|| tool_settings::from_command_line(&call));

@@ -13,6 +13,7 @@ use kraftlint_model::clients::size_limits::LimitUse;
 impl LimitCollector<'_> {
     /// Records a limit in a program's own files for the clusters that the program's containers connect to.
     pub(super) fn add_for_containers(&mut self, mention: &LimitMention, program: &LimitedProgram) {
+        // A limit in a container's variable is not in the program's own files.
         if mention.process.is_some() {
             return;
         }
@@ -35,6 +36,7 @@ impl LimitCollector<'_> {
         }
     }
 
+    /// Records how each run with a known cluster uses the limit, and adds the limit to that cluster if the run loads it and keeps it.
     fn add_for_spring_runs(
         &mut self,
         application: &SpringApplication,

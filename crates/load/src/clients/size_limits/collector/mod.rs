@@ -1,7 +1,8 @@
 //! Records each size limit that was found for the clusters that it may apply to.
 //!
-//! This file decides what kind of limit a mention is. [`producers`] and [`containers`] record the limits of producers, and [`nearby`]
-//! records the limits that cannot be compared with a cluster's.
+//! This file decides what kind of limit a mention is. It records the limits of topics, and the producers that set no limit.
+//! [`producers`] and [`containers`] record the limits of producers, and [`nearby`] records the limits that cannot be compared
+//! with a cluster's.
 
 mod containers;
 mod nearby;
@@ -73,7 +74,9 @@ impl<'m> LimitCollector<'m> {
         }
     }
 
-    /// Records the limits that were found by name outside tests.
+    /// Records the limits that were found by name outside tests, and marks the client expressions that they evaluate.
+    ///
+    /// A mention that only passes on a number from elsewhere is not recorded as a producer's or a nearby limit.
     pub(super) fn add_mentions(&mut self, mut mentions: Vec<LimitMention>) {
         let references = self.resolve_references(&mut mentions);
         // Of several mentions with one number, the most informative comes first: a producer's, and then a container's.
@@ -102,7 +105,8 @@ impl<'m> LimitCollector<'m> {
         }
     }
 
-    /// Records the limits in the settings of known clients.
+    /// Records the limits in the settings of known clients and the codecs of their containers. The number of a client that has a
+    /// cluster is marked as proven.
     ///
     /// The checks already compare a client with its own cluster, but the client may reach other clusters too.
     pub(super) fn add_client_limits(&mut self, limits: Vec<ClientLimit<'m>>) {
@@ -137,7 +141,8 @@ impl<'m> LimitCollector<'m> {
         }
     }
 
-    /// Records a producer that sets no limit. Each cluster keeps the first such producer.
+    /// Records a producer that sets no limit. Each cluster keeps the first such producer, whose `has_all_settings` stays set only if it
+    /// holds for all of them.
     pub(super) fn add_default_producer(&mut self, mention: &LimitMention, producer: &DefaultProducer) {
         for cluster in self.plausible_clusters(mention) {
             let first =
@@ -188,9 +193,10 @@ impl<'m> LimitCollector<'m> {
         let program = self.programs.describe(mention, None);
         let mut clusters = Vec::new();
         for target in self.targets.for_program(&program).unwrap_or_default() {
-            match target.reach {
-                ProducerReach::Unsure(reason) if reason != ProducerDoubt::SeveralClusters => {}
-                _ => clusters.push(target.cluster),
+            // Having several clusters to choose from does not speak against any one of them.
+            let has_contrary_evidence = matches!(target.reach, ProducerReach::Unsure(reason) if reason != ProducerDoubt::SeveralClusters);
+            if !has_contrary_evidence {
+                clusters.push(target.cluster);
             }
         }
         clusters

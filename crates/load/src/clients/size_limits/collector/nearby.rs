@@ -27,7 +27,9 @@ impl LimitCollector<'_> {
         );
     }
 
-    /// Records the limit of a topic or broker, or a limit whose owner is unclear.
+    /// Records the limit of a topic or broker, or a limit whose owner is unclear, as a nearby limit.
+    ///
+    /// A limit in a deployment applies to that deployment's clusters, if it has any. Any other limit applies to the whole setup.
     pub(super) fn add_non_producer_limit(&mut self, mention: &LimitMention) {
         let limit = Some(mention.to_unattributed_limit());
         let mut limits = NearbyLimits::default();

@@ -23,16 +23,15 @@ pub(super) enum AddressEvidence {
 
 /// Returns the broker addresses that are written nearest to the program's limit.
 pub(super) fn nearest_brokers(program: &LimitedProgram) -> Vec<BrokerAddress> {
-    first_brokers(program, program.clues.iter())
+    first_brokers(program, program.clues())
 }
 
 /// Like [`nearest_brokers`], but ignores the addresses that the program only gets inside its containers.
 pub(super) fn nearest_brokers_outside_containers(program: &LimitedProgram) -> Vec<BrokerAddress> {
-    let before = program.clues.iter().take(program.container_clues.start);
-    let after = program.clues.iter().skip(program.container_clues.end);
-    first_brokers(program, before.chain(after))
+    first_brokers(program, program.clues_outside_containers())
 }
 
+/// Returns the addresses in the first of the `clues` that names any.
 fn first_brokers<'c>(
     program: &LimitedProgram,
     mut clues: impl Iterator<Item = &'c Rc<OwnerClues>>,
@@ -101,6 +100,7 @@ pub(super) fn evidence_for_node(
     if is_named { AddressEvidence::Named } else { AddressEvidence::Against }
 }
 
+/// Returns how strongly an address on `localhost` or the Docker host, with this `port`, suggests that it leads to the node.
 fn evidence_for_local_port(model: &Model, node: &Node, port: u16) -> AddressEvidence {
     // `kubectl port-forward` may use any port.
     if model.is_pod(node) {

@@ -121,7 +121,7 @@ impl<'m> ProducerTargets<'m> {
     ) -> Option<ClusterRef> {
         let brokers = distinct(clues.brokers.iter().cloned());
         let mut named = self.topology.clusters_with(self.model.nodes_of(container.deployment));
-        named.retain(|cluster| self.candidate(*cluster, &brokers).evidence == AddressEvidence::Named);
+        named.retain(|cluster| self.evaluate_cluster(*cluster, &brokers).evidence == AddressEvidence::Named);
         if named.is_empty() {
             let nearby = self.nearby_candidates(file, &brokers)?;
             let named_nearby = nearby.iter().filter(|candidate| candidate.evidence == AddressEvidence::Named);
@@ -142,6 +142,9 @@ impl<'m> ProducerTargets<'m> {
     }
 
     /// Returns the clusters to consider for a program: those linked to it through a client or a deployment, and then those nearby.
+    ///
+    /// A deployment-specific program only gets its linked clusters, if it has any. Otherwise, the list is narrowed to the program's stage.
+    /// Returns `None` if no cluster is linked, and none or too many are near.
     fn candidates(
         &mut self,
         program: &LimitedProgram,
@@ -152,7 +155,8 @@ impl<'m> ProducerTargets<'m> {
         } else {
             program.client_clusters.clone()
         };
-        let mut candidates = Vec::from_iter(linked.iter().map(|cluster| self.candidate(*cluster, brokers)));
+        let mut candidates =
+            Vec::from_iter(linked.iter().map(|cluster| self.evaluate_cluster(*cluster, brokers)));
         if program.is_deployment_specific && !linked.is_empty() {
             return Some(candidates);
         }
@@ -212,7 +216,7 @@ impl<'m> ProducerTargets<'m> {
         }
 
         let mut candidates = Vec::from_iter(
-            self.clusters_near(file).into_iter().map(|cluster| self.candidate(cluster, brokers)),
+            self.clusters_near(file).into_iter().map(|cluster| self.evaluate_cluster(cluster, brokers)),
         );
         candidates.order_by_key(|candidate| {
             self.topology.nodes(candidate.cluster).map(|node| node.name.as_str()).min()
@@ -227,7 +231,7 @@ impl<'m> ProducerTargets<'m> {
     }
 
     /// Pairs the cluster with the weakest evidence that any of the `brokers` gives. Each address is matched with the node that fits best.
-    fn candidate(&mut self, cluster: ClusterRef, brokers: &[BrokerAddress]) -> ClusterCandidate {
+    fn evaluate_cluster(&mut self, cluster: ClusterRef, brokers: &[BrokerAddress]) -> ClusterCandidate {
         let evidence_for_address = |address: &BrokerAddress| {
             let by_node = self
                 .topology

@@ -39,8 +39,8 @@ impl ProducerTargets<'_> {
             program.is_deployment_specific && (is_client || deployed_clusters.contains(&cluster));
         // A stage may replace an address that it only inherits.
         let is_address_final = self.profile_or_stage(program).is_none() || program.has_address_near_limit();
-        let is_proven =
-            is_deployed_together || (program.client_clusters == [cluster] && is_named && is_address_final);
+        let names_its_only_cluster = program.client_clusters == [cluster] && is_named && is_address_final;
+        let is_proven = is_deployed_together || names_its_only_cluster;
         if !is_proven && let Some(reason) = self.separation_reason(program, candidate) {
             return ClusterTie::Separate(reason);
         }
@@ -93,6 +93,7 @@ impl ProducerTargets<'_> {
             return Some(ProducerDoubt::OtherStage);
         }
 
+        // A program that Kustomize deploys runs in Kubernetes, and no address links it to this Compose cluster.
         if evidence == AddressEvidence::Possible
             && self.topology.runs_in_compose(cluster)
             && self.is_in_kustomization(program_file, common_length)
@@ -100,6 +101,7 @@ impl ProducerTargets<'_> {
             return Some(ProducerDoubt::OtherPlatform);
         }
 
+        // A profile does not separate the program from a cluster that its address still leads to.
         let profile = match program.profile.as_deref() {
             Some(name) if is_address_valid_in_profile(name, evidence) => None,
             profile => profile.or(program_stage.as_deref()),
@@ -113,12 +115,11 @@ impl ProducerTargets<'_> {
         if self.is_test_cluster(cluster, cluster_file) {
             return Some(ProducerDoubt::OtherModule);
         }
-        if !self.unproven.is_guess(
-            self.topology.clusters.get(cluster)?,
-            path::parent(program_file),
-            profile,
-            std::iter::empty(),
-        ) {
+        // The program's addresses are already reflected in `evidence`.
+        let no_servers = std::iter::empty();
+        let program_folder = path::parent(program_file);
+        if !self.unproven.is_guess(self.topology.clusters.get(cluster)?, program_folder, profile, no_servers)
+        {
             return None;
         }
         Some(if profile.is_some() { ProducerDoubt::OtherStage } else { ProducerDoubt::OtherModule })
@@ -142,6 +143,7 @@ impl ProducerTargets<'_> {
 
 /// Returns `true` if an address with this `evidence` still leads to the cluster in `profile`. In `staging`, `localhost` is another machine.
 fn is_address_valid_in_profile(profile: &str, evidence: AddressEvidence) -> bool {
+    // A negated profile, such as `!local`, does not say where the program runs.
     if profile.starts_with('!') {
         return false;
     }

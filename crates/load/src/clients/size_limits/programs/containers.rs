@@ -8,7 +8,10 @@ use crate::clients::size_limits::spring::profiles_of_container;
 use crate::shared::prelude::*;
 
 impl LimitedPrograms<'_> {
-    /// Adds the deployments, clusters and clues of the containers that are built from the file at `path` and use the program's limit.
+    /// Links the program to the containers that are built from the file at `path` and use the program's limit.
+    ///
+    /// Sets the program's deployments and container clues, and its clusters if it has none yet. Marks it as compressing if it is code and
+    /// all containers built from it have a codec, and as deployment-specific if containers activate its profile.
     pub(super) fn add_containers(&self, program: &mut LimitedProgram, path: &str) {
         let mut containers = self.builds.building_file(path);
         // Code may take its codec from a variable.
@@ -20,6 +23,8 @@ impl LimitedPrograms<'_> {
         containers.retain(|container| {
             !program.overriding_profiles.iter().any(|profile| self.has_profile(*container, profile))
         });
+        // If the containers choose profiles, a profile's limit applies in those that activate it. Otherwise, it applies in the
+        // containers that are known clients.
         if let Some(profile) = &program.profile
             && containers.iter().any(|container| !self.active_profiles(*container).is_empty())
         {
@@ -37,8 +42,8 @@ impl LimitedPrograms<'_> {
             program.client_clusters =
                 distinct(cluster_clients.iter().filter_map(|cluster_client| cluster_client.cluster));
         }
-        program.container_clues = program.clues.len()..program.clues.len() + cluster_clients.len();
-        program.clues.extend(cluster_clients.iter().map(|cluster_client| Rc::clone(&cluster_client.clues)));
+        program.container_clues =
+            cluster_clients.iter().map(|cluster_client| Rc::clone(&cluster_client.clues)).collect();
         program.deployments = containers.iter().map(|container| container.deployment).collect();
     }
 
@@ -78,9 +83,8 @@ impl LimitedPrograms<'_> {
             return false;
         };
         let path = self.reader.sources.name(program.file);
-        let mut file_clues = program.clues.iter().take(program.container_clues.start);
         let is_code_without_address =
-            by_name::is_source_code(path) && file_clues.all(|clues| clues.brokers.is_empty());
+            by_name::is_source_code(path) && program.own_clues.iter().all(|clues| clues.brokers.is_empty());
         // Spring and .NET bind variables to the keys in their files, so the file need not name the variable.
         let may_read_any_variable = is_code_without_address
             || starts_with_any(path::file_name(path), &["application", "appsettings"]);

@@ -2,7 +2,6 @@
 
 mod containers;
 
-use std::ops::Range;
 use std::rc::Rc;
 
 use super::builds::BuiltContainers;
@@ -37,16 +36,28 @@ pub(super) struct LimitedProgram {
     pub(super) unused_reason: Option<ProducerDoubt>,
     pub(super) compresses: bool,
     pub(super) topics: Vec<Text>,
-    /// The clues about the program, starting with those nearest to the limit.
-    pub(super) clues: Vec<Rc<OwnerClues>>,
-    /// The range of the `clues` that come from the containers built from the program's folder, and so do not apply outside them.
-    pub(super) container_clues: Range<usize>,
+    /// The clues from the limit's own file or variable, and from its client, nearest first.
+    own_clues: Vec<Rc<OwnerClues>>,
+    /// The clues from the containers that are built from the program's folder. They do not apply outside those containers.
+    container_clues: Vec<Rc<OwnerClues>>,
+    /// The clues from tools that use the limit's file, from Spring's settings without a profile, and from nearby settings files.
+    surrounding_clues: Vec<Rc<OwnerClues>>,
 }
 
 impl LimitedProgram {
+    /// Returns all clues about the program, starting with those nearest to the limit.
+    pub(super) fn clues(&self) -> impl Iterator<Item = &Rc<OwnerClues>> {
+        self.own_clues.iter().chain(&self.container_clues).chain(&self.surrounding_clues)
+    }
+
+    /// Like [`Self::clues`], but without those that only apply inside the program's containers.
+    pub(super) fn clues_outside_containers(&self) -> impl Iterator<Item = &Rc<OwnerClues>> {
+        self.own_clues.iter().chain(&self.surrounding_clues)
+    }
+
     /// Returns `true` if the clues nearest to the limit include the address of a broker.
     pub(super) fn has_address_near_limit(&self) -> bool {
-        self.clues.first().is_some_and(|clues| !clues.brokers.is_empty())
+        self.clues().next().is_some_and(|clues| !clues.brokers.is_empty())
     }
 }
 
@@ -99,6 +110,8 @@ impl<'m> LimitedPrograms<'m> {
         programs
     }
 
+    /// Indexes a client by its container, along with that container's variables. A client without a container is indexed by its file
+    /// and folder instead, unless a script runs it.
     fn index_client(&mut self, cluster_client: &'m ClusterClient<'m>) {
         let Some(container) = cluster_client.client.process else {
             if !self.model.is_run_by_script(cluster_client.client) {
@@ -157,14 +170,16 @@ impl<'m> LimitedPrograms<'m> {
             unused_reason: None,
             compresses: mention.compresses,
             topics,
-            clues,
-            container_clues: 0..0,
+            own_clues: clues,
+            container_clues: Vec::new(),
+            surrounding_clues: Vec::new(),
         };
         if mention.process.is_none() {
             self.add_surrounding_files(&mut program, mention);
             program.unused_reason = self.unused_reason(mention, file);
         }
-        program.compresses |= program.clues.iter().any(|clues| clues.compresses);
+        let has_codec_in_clues = program.clues().any(|clues| clues.compresses);
+        program.compresses |= has_codec_in_clues;
         program
     }
 
@@ -183,7 +198,8 @@ impl<'m> LimitedPrograms<'m> {
         }
     }
 
-    /// Adds what other files say about a limit that is not in a container's variable.
+    /// Completes a program whose limit is not in a container's variable: sets its overriding profiles and surrounding clues, and links it
+    /// to the deployments that have its file, or else to the containers that are built from that file.
     fn add_surrounding_files(&mut self, program: &mut LimitedProgram, mention: &LimitMention) {
         let path = self.reader.sources.name(program.file);
         let spring_clients = self.spring_clients_next_to(path);
@@ -202,14 +218,16 @@ impl<'m> LimitedPrograms<'m> {
             None => self.add_containers(program, path),
         }
 
-        program.clues.extend(self.tool_clues.get(path::file_name(path)).cloned());
+        program.surrounding_clues.extend(self.tool_clues.get(path::file_name(path)).cloned());
         // A profile inherits the settings that are not in any profile.
         if program.profile.is_some() {
             let without_profile =
                 spring_clients.iter().filter(|cluster_client| cluster_client.client.profile.is_none());
-            program.clues.extend(without_profile.map(|cluster_client| Rc::clone(&cluster_client.clues)));
+            program
+                .surrounding_clues
+                .extend(without_profile.map(|cluster_client| Rc::clone(&cluster_client.clues)));
         }
-        program.clues.extend(self.nearest_folder_clues(program.file));
+        program.surrounding_clues.extend(self.nearest_folder_clues(program.file));
     }
 
     /// Returns the clients in the folder of `path`, if `path` is one of Spring's `application*` configuration files.

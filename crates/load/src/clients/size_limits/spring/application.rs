@@ -73,6 +73,7 @@ impl SpringApplication {
         builds: &BuiltContainers<'_>,
         folder: &str,
     ) {
+        // Builds are looked up by file, and any file name in the folder gives the same result.
         let file = path::child(folder, "application");
         for &container in builds.running_file(&file) {
             if builds.is_built_from_module(container, &file)
@@ -87,6 +88,7 @@ impl SpringApplication {
         }
     }
 
+    /// Returns the profiles that are active with the `launch` settings, or `None` if they are unknown.
     fn active_profiles(&self, launch: &SpringLaunchSettings) -> Option<Vec<String>> {
         // Expressions such as `cloud & (eu | us)` are not evaluated.
         let mut conditions = self.documents.iter().filter_map(|document| document.profile_condition.as_ref());
@@ -133,7 +135,7 @@ impl SpringApplication {
     }
 
     /// Returns the settings of a run, in increasing precedence. If its profiles are unknown, this is [`Self::settings_assuming`].
-    fn settings(&self, run: &SpringRun, assumed: Option<&SpringDocument>) -> Vec<ProgramEntry> {
+    fn run_settings(&self, run: &SpringRun, assumed: Option<&SpringDocument>) -> Vec<ProgramEntry> {
         let Some(profiles) = &run.profiles else { return self.settings_assuming(run, assumed) };
         let profiles = Vec::from_iter(profiles.iter().map(String::as_str));
         let mut active =
@@ -159,7 +161,7 @@ impl SpringApplication {
     /// Returns how a run uses the limit at `place` in the application's files.
     pub(crate) fn limit_use(&self, sources: &Sources, run: &SpringRun, place: Span) -> LimitUse {
         let Some((document, entry)) = self.entry_at(sources, place) else { return LimitUse::AsWritten };
-        let settings = self.settings(run, Some(document));
+        let settings = self.run_settings(run, Some(document));
         if self.takes_effect(entry, &settings) {
             return self.compression(run, &settings);
         }
@@ -220,7 +222,7 @@ impl SpringApplication {
     /// Returns the place and the use of the limit that a run gets from a variable or a command-line option.
     pub(crate) fn launch_limit(&self, run: &SpringRun) -> Option<(Span, LimitUse)> {
         let limit = self.producer_setting(&run.launch.entries, MAX_REQUEST_SIZE)?;
-        Some((limit.value.span(), self.compression(run, &self.settings(run, None))))
+        Some((limit.value.span(), self.compression(run, &self.run_settings(run, None))))
     }
 
     /// Returns whether a run with these `settings` compresses, or [`LimitUse::AsWritten`] if no codec is known.
@@ -242,7 +244,7 @@ impl SpringApplication {
 
     /// Returns clues that only contain the bootstrap servers of the run's producer.
     pub(crate) fn address_clues(&self, run: &SpringRun) -> OwnerClues {
-        let settings = self.settings(run, None);
+        let settings = self.run_settings(run, None);
         let is_producer_address = |entry: &&ProgramEntry| {
             may_hold_servers(entry.key.as_str()) && !entry.key.as_str().contains("consumer")
         };

@@ -27,13 +27,12 @@ impl SpringDocument {
 
     /// Returns the document's precedence with the active `profiles`, where the highest wins, or `None` if the document does not apply.
     pub(super) fn precedence(&self, profiles: &[&str]) -> Option<usize> {
-        if self
-            .profile_condition
-            .as_ref()
-            .is_some_and(|condition| !framework::matches_active_profiles(condition, profiles))
+        if let Some(condition) = &self.profile_condition
+            && !framework::matches_active_profiles(condition, profiles)
         {
             return None;
         }
+        // A profile's file wins over the main file, and a later profile wins over an earlier one.
         let Some(file_profile) = &self.file_profile else { return Some(0) };
         profiles.iter().position(|name| name == file_profile).map(|position| position + 1)
     }

@@ -124,9 +124,12 @@ impl<'m> SpringKeyReaders<'m> {
 
     /// Returns `true` if Spring, a library or the code of the application in `folder` may read `key`.
     fn may_be_read(&self, folder: &str, key: &str) -> bool {
-        if self.setups_with_limit_in_code.contains(self.model.setup(&path::child(folder, "application"))) {
+        // `Model::setup` takes the path of a file, so one in the folder stands in for the application.
+        let setup_file = path::child(folder, "application");
+        if self.setups_with_limit_in_code.contains(self.model.setup(&setup_file)) {
             return true;
         }
+        // Spring has no key of its own for the limit. It only passes on the keys below `properties`.
         if key.starts_with("spring.kafka.") {
             return key.ends_with(".properties.max.request.size")
                 || key.starts_with("spring.kafka.streams.properties.");

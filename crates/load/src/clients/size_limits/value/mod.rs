@@ -51,6 +51,7 @@ pub(super) fn read(code: &str, name: &LimitName, syntax: FileSyntax) -> LimitVal
 
     let Some(value) = assigned else { return LimitValue::Absent };
     let expression = value.split(['\n', ',', ';']).next().unwrap_or_default();
+    // With an operator, as in `MAX_REQUEST_SIZE * 2`, the value is not that of the other limit.
     match limit_names::find_all(expression.as_bytes()).pop() {
         Some(referenced) if !expression.contains(['*', '+', '/', '<', '?']) => {
             LimitValue::Reference(referenced)
@@ -180,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn follows_only_what_is_set_once() {
+    fn only_constants_are_followed() {
         let amount = |lines: &str, name: &str| {
             let code = format!("{lines}\nopen(max_request_size={name})");
             let number = evaluate_with_constants(
@@ -200,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn leaves_the_rest_unknown() {
+    fn unsupported_expressions_are_unknown() {
         let deep = "(".repeat(9000);
         for value in [
             "2 * MB",

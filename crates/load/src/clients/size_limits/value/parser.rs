@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use crate::clients::size_limits::constants::Constants;
 use crate::shared::programs::limit_names::is_name_character;
-use kraftlint_reading::words::{contains_any, ends_with_any, starts_with_any};
+use kraftlint_reading::words::{contains_any, starts_with_any};
 
 /// The most bytes that are read for one value. This also bounds the recursion for nested brackets.
 const MAX_VALUE_LENGTH: usize = 240;
@@ -180,6 +180,7 @@ impl<'t> NumberParser<'t> {
             }
         }
         if self.eat("${") {
+            // The name may have a prefix, as in `${env:SIZE:-9}`.
             self.eat("env:");
             self.variable = Some(self.eat_while(is_name_character));
             self.eat_while(|c| matches!(c, ':' | '-' | '='));
@@ -257,7 +258,8 @@ impl<'t> NumberParser<'t> {
     fn literal(&mut self) -> Option<i64> {
         let start = self.offset();
         let digits: i64 = self.eat_while(|c| c.is_ascii_digit() || c == '_').replace('_', "").parse().ok()?;
-        if self.rest.get(..3).is_some_and(|unit| ends_with_any(unit, &[" MB", " Mi", " KB", " Ki"])) {
+        // Only these units may be separated from their number, as in `8 MB`.
+        if starts_with_any(self.rest, &[" MB", " Mi", " KB", " Ki"]) {
             self.eat_while(|c| c == ' ');
         }
 
