@@ -27,6 +27,9 @@ pub(crate) fn add_working_directories(reader: &Reader<'_>, model: &mut Model) {
 }
 
 /// Returns the directory in which Compose runs for a project, or `None` if the project does not use `${PWD}`.
+///
+/// A project that used `${PWD}` in the earlier revision keeps its earlier directory, unless it still has as many deploy routines and
+/// one of their starts confirms the current directory.
 fn working_directory(
     reader: &Reader<'_>,
     model: &Model,

@@ -1,8 +1,6 @@
 //! Works out the project name under which each Compose project with nodes runs, and whether that name is a guess.
 //!
-//! The name is a guess if no command shows the folder, if an env file could not be read, if the commands disagree, or if it comes from
-//! the `dest` of an Ansible template. Advice never uses a guessed name. A new `name:` that matches a guessed name makes the plan
-//! uncertain.
+//! Also matches the Compose commands that run on hosts with these projects.
 //!
 //! This phase only runs if two revisions are compared.
 

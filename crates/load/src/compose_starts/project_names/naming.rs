@@ -24,6 +24,9 @@ pub(super) struct NameEvidence<'p, 'r> {
 
 impl NameEvidence<'_, '_> {
     /// Returns the project's name. `earlier` is its name in the earlier revision, if it existed there.
+    ///
+    /// The name comes from a `-p` on the host, else from the project's own files and options, else from its folder on the host, else
+    /// from its local folder. It is marked as `may_be_replaced` if a command has another `-p`, or an unread env file may set it.
     pub(super) fn project_name(&self, earlier: Option<&ProjectName>) -> ProjectName {
         let site = match (self.agreed_site(), earlier) {
             // Merely adding or removing a command does not move a running cluster.

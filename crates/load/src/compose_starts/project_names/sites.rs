@@ -139,7 +139,10 @@ fn possible_origins(transfer: &FileTransfer, host_file: &str) -> Vec<String> {
         origins.push(normalise_default_name(&transfer.from));
     } else if let Some(below_target) = host_file.strip_prefix(&path::child(&transfer.to, "")) {
         // `scp -r kafka host:/opt` copies the folder itself, and `rsync -r kafka/ host:/opt` only its content.
-        if source_name.starts_with(['*', '{']) || below_target.split('/').next() == Some(source_name) {
+        // A pattern such as `kafka/*` copies the entries of its parent folder.
+        let is_pattern = source_name.starts_with(['*', '{']);
+        let keeps_folder_name = below_target.split('/').next() == Some(source_name);
+        if is_pattern || keeps_folder_name {
             origins.push(path::join(path::parent(&transfer.from), below_target));
         }
         origins.push(path::join(&transfer.from, below_target));

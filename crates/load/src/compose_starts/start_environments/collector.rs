@@ -80,7 +80,8 @@ impl<'c, 'r> EnvironmentCollector<'c, 'r> {
         for (name, exports) in &passed.inherited.variables {
             // The value in an included file replaces the one in the makefile.
             for export in exports.iter().filter(|export| !is_overridden(export, &names_by_import)) {
-                self.add_variable(name, None, export.place, applies.and(exports.len() == 1));
+                let is_only_definition = exports.len() == 1;
+                self.add_variable(name, None, export.place, applies.and(is_only_definition));
             }
         }
         self.end_scope();

@@ -69,12 +69,15 @@ fn is_written_without_value(sources: &Sources, name: &Text) -> bool {
     let rest = sources.file(span.file).bytes().get(span.range().end..).unwrap_or_default();
     let start = rest.iter().position(|byte| !b"\"': \t".contains(byte)).unwrap_or(rest.len());
     match rest.get(start..).unwrap_or_default() {
+        // The file, line or flow entry ends here, or a comment or YAML's null `~` follows.
         [] | [b'\r' | b'\n' | b',' | b']' | b'}' | b'#' | b'~', ..] => true,
         value => value.starts_with(b"null"),
     }
 }
 
-/// Adds each `$NAME` and `${NAME}` in `file` to `uses_by_name`. Comment lines are skipped.
+/// Adds each `$NAME` and `${NAME}` in `file` to `uses_by_name`. Comment lines and repeated lines are skipped.
+///
+/// The variable in a line `environment: NAME` is added too, but without a reference.
 fn add_references(sources: &Sources, file: FileId, uses_by_name: &mut HashMap<String, Vec<VariableUse>>) {
     let mut seen_contexts = HashSet::default();
     let mut previous_line = "";

@@ -39,8 +39,9 @@ struct Receivers<'d> {
 /// Returns one claim for each process of `deployment`. Returns an empty list if every container with server variables runs a known
 /// Kafka image without a command.
 pub(super) fn decide(reader: &mut Reader<'_>, deployment: &Deployment) -> Vec<VariableClaim> {
-    if candidates(deployment).all(|process| !process.has_command() && image_facts(reader, process).is_kafka())
-    {
+    let runs_kafka_entrypoint =
+        |process: &Process| !process.has_command() && image_facts(reader, process).is_kafka();
+    if candidates(deployment).all(runs_kafka_entrypoint) {
         return Vec::new();
     }
 
@@ -98,6 +99,9 @@ fn rank_receivers<'d>(
 
 /// Decides whether the server variables of `process` are meant for it, given its `evidence` and the receivers of each line.
 fn claim(process: &Process, evidence: Evidence, lines: &HashMap<Span, Receivers<'_>>) -> VariableClaim {
+    let outranks_process =
+        |rival: Contender<'_>| rival.evidence > evidence && rival.image != image_or_build_folder(process);
+
     let mut has_roles_or_voters = false;
     let mut has_unshared_identity = false;
     let mut has_unshared_id = false;
@@ -110,9 +114,7 @@ fn claim(process: &Process, evidence: Evidence, lines: &HashMap<Span, Receivers<
         // An env file may also be used by another project.
         has_unshared_id |=
             key == Some(IdentityKey::Id) && !receivers.are_several && !variable.is_from_env_file;
-        is_outranked |= receivers
-            .likeliest_server
-            .is_some_and(|rival| rival.evidence > evidence && rival.image != image_or_build_folder(process));
+        is_outranked |= receivers.likeliest_server.is_some_and(outranks_process);
     }
 
     if is_outranked && !has_unshared_identity && !evidence.is_certain {

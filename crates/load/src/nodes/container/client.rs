@@ -1,4 +1,6 @@
-//! Finds the containers that are Kafka clients, by the bootstrap addresses in their variables.
+//! Finds the containers that are Kafka clients, by the bootstrap addresses in their variables, and reads their client settings.
+//!
+//! A container that merely gets such an address from a shared env file is dropped again.
 
 use super::neighbour::{parse_as_property_value, value_as_received};
 use super::run::ContainerPurpose;
@@ -31,16 +33,7 @@ pub(super) fn read(
     }
 
     let program = neighbour.map(|neighbour| neighbour.program);
-    let addresses = environment
-        .iter()
-        .filter(|variable| may_hold_servers(variable.name.as_str()))
-        .filter(|variable| {
-            !is_for_other_services(inspected, variable) && !is_overridden_by_file(neighbour, variable)
-        })
-        .filter_map(|variable| Some((variable.name.clone(), variable.value.clone()?)))
-        .filter(|(_, value)| !value.as_str().trim().is_empty())
-        .map(|(name, value)| (name, if program.is_none() { flatten_json_array(value) } else { value }));
-    let mut bootstrap = spring_binding::join_indexed_lists(addresses);
+    let mut bootstrap = spring_binding::join_indexed_lists(bootstrap_variables(inspected, neighbour));
     if bootstrap.is_empty() {
         return None;
     }
@@ -51,6 +44,24 @@ pub(super) fn read(
     let only_evidence =
         if run.purpose == ContainerPurpose::Client { None } else { env_file_as_only_evidence(inspected) };
     Some(ClientCandidate { client, only_evidence })
+}
+
+/// Returns the names and values of the non-blank variables with bootstrap addresses that take effect in the container.
+///
+/// An unknown program may accept a JSON array, so such a value is converted to a comma-separated list.
+fn bootstrap_variables(
+    inspected: InspectedContainer<'_>,
+    neighbour: Option<&Neighbour>,
+) -> impl Iterator<Item = (Text, Text)> {
+    let takes_effect = move |variable: &&Variable| {
+        !is_for_other_services(inspected, variable) && !is_overridden_by_file(neighbour, variable)
+    };
+    let variables = inspected.environment.iter().filter(|variable| may_hold_servers(variable.name.as_str()));
+    variables.filter(takes_effect).filter_map(move |variable| {
+        let value = variable.value.clone().filter(|value| !value.as_str().trim().is_empty())?;
+        let value = if neighbour.is_none() { flatten_json_array(value) } else { value };
+        Some((variable.name.clone(), value))
+    })
 }
 
 /// Returns `true` if `variable` comes from a shared env file, although the service itself also sets bootstrap addresses.
@@ -146,7 +157,8 @@ fn client_settings(
 
 /// Removes the candidates whose only link to Kafka is an address in a shared env file. `nodes` are the nodes of `deployment`.
 ///
-/// If that would remove all candidates, those with an image that the user builds stay: one of them probably needs the address.
+/// A candidate whose service depends on a node stays. If all candidates would be removed, those with an image that the user builds
+/// stay: one of them probably needs the address.
 pub(super) fn drop_unlikely_clients(
     candidates: &mut Vec<ClientCandidate>,
     deployment: &Deployment,

@@ -45,7 +45,7 @@ pub(super) fn read(reader: &mut Reader<'_>, node: &mut Node, mount: &Mount, path
     }
 }
 
-/// Reads the host file `source`. `written_source` is the source of the mount as the user wrote it.
+/// Reads the host file `source`, and adds it to the files of `node`. `written_source` is the source of the mount as the user wrote it.
 fn read_bind_mount(
     reader: &mut Reader<'_>,
     node: &mut Node,
@@ -79,7 +79,9 @@ fn read_bind_mount(
     }
 }
 
-/// Reads a property file whose `text` is embedded in another file, such as a ConfigMap.
+/// Reads a property file whose `text` is embedded in another file, such as a ConfigMap, and stores it in `node.inline_file`.
+///
+/// Lines that are conditional or have an unknown key are left out, and cause a gap.
 fn read_inline(reader: &mut Reader<'_>, node: &mut Node, mount: &Mount, text: &Text) -> ConfigFile {
     let (mut parsed, has_all_keys) = if jinja::has_tags(text.as_str()) {
         template::unconditional_properties(text, TemplateSyntax::Jinja)

@@ -15,6 +15,9 @@ use kraftlint_knowledge::script::PossibleEdits;
 use kraftlint_model::ImageEntrypoint;
 
 /// Fills in the settings that the image's entrypoint generates. Returns `false` if the container is not a node.
+///
+/// Also records the node's cluster id, its mounted files and its entrypoint. The node is marked as incomplete if a custom command or a
+/// changed start script may produce other settings.
 pub(super) fn fill_settings(
     reader: &mut Reader<'_>,
     inspected: InspectedContainer<'_>,
@@ -74,7 +77,9 @@ struct Simulation {
     assumes_no_file: bool,
 }
 
-/// Simulates the entrypoint, and gives `node` the resulting settings and cluster id. Returns `None` if it starts no server.
+/// Simulates the entrypoint with the `mounted` file. Returns `None` if it starts no server.
+///
+/// Gives `node` the resulting settings, their gap, its cluster id and `missing_id`. Settings that the start may edit become unknown.
 fn simulate(
     reader: &mut Reader<'_>,
     inspected: InspectedContainer<'_>,
@@ -149,6 +154,8 @@ fn custom_command_gap(process: &Process, node: &Node) -> InputGap {
 }
 
 /// Records in `node` that the entrypoint has a known patch, or else what it receives if nothing before it changes a setting.
+/// With a patch, the node also gets the known cluster ids with which the build formats its storage.
+///
 /// `file_span` is the mount of the configuration file for the entrypoint.
 fn record_entrypoint(
     inspected: InspectedContainer<'_>,

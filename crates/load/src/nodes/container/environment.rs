@@ -13,6 +13,8 @@ use kraftlint_model::{EndpointKind, Networking};
 
 /// Returns the variables that the entrypoint receives. From the lowest precedence to the highest, they come from the Dockerfile, the
 /// `service_variables`, the exports before the entrypoint, and the `NAME=value` words after it.
+///
+/// `HOSTNAME` is only added if the name of a variable ends with `_COMMAND`.
 pub(super) fn for_entrypoint<'v>(
     container: &ContainerView<'_>,
     service_variables: &'v [Variable],

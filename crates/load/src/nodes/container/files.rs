@@ -20,7 +20,8 @@ pub(super) fn read_jaas_file(reader: &mut Reader<'_>, inspected: InspectedContai
 
 /// Replaces the `sasl.jaas.config` settings that Bitnami's image generates with the user's JAAS file, if one is mounted.
 ///
-/// With such a file, Bitnami's scripts create no users of their own, and pass the file to Java.
+/// With such a file, Bitnami's scripts create no users of their own, and pass the file to Java. If the mounted file cannot be read,
+/// the settings stay and the node is marked as incomplete.
 pub(super) fn apply_bitnami_jaas_file(
     reader: &mut Reader<'_>,
     container: &ContainerView<'_>,

@@ -47,9 +47,8 @@ fn may_have_folder(container: &ContainerView<'_>, folder: &str) -> bool {
 /// `may_exit_with_error` says whether the script has an `exit` other than `exit 0`.
 fn may_have_file(container: &ContainerView<'_>, file: &str, may_exit_with_error: bool) -> bool {
     let Some(mount) = container.mount_at(file) else {
-        return FILLED_FOLDERS.contains(&path::parent(file))
-            || file.contains("/bin/")
-            || mentions_entrypoint(file);
+        let may_be_program_of_image = file.contains("/bin/") || mentions_entrypoint(file);
+        return FILLED_FOLDERS.contains(&path::parent(file)) || may_be_program_of_image;
     };
     if mount.source_in_project().is_some_and(|source| container.files.kind(source) == Kind::File) {
         return true;

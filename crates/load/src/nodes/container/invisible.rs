@@ -24,11 +24,11 @@ pub(super) fn remove(environment: &[Variable]) -> (Cow<'_, [Variable]>, Vec<Invi
         }
 
         let count_before = removed.len();
-        let clean_name = clean(&variable.name, PropertyPart::Key, &visible_name, &mut removed);
+        let clean_name = remove_from_text(&variable.name, PropertyPart::Key, &visible_name, &mut removed);
         let clean_value = variable
             .value
             .as_ref()
-            .map(|value| clean(value, PropertyPart::Value, &visible_name, &mut removed));
+            .map(|value| remove_from_text(value, PropertyPart::Value, &visible_name, &mut removed));
         if removed.len() > count_before
             && let Some(variable) = cleaned.to_mut().get_mut(index)
         {
@@ -42,7 +42,12 @@ pub(super) fn remove(environment: &[Variable]) -> (Cow<'_, [Variable]>, Vec<Invi
 /// Returns `text`, the name or the value of `variable`, without its invisible characters, and adds those to `removed`.
 ///
 /// In a value, each character gives way to its [`invisible::replacement`].
-fn clean(text: &Text, part: PropertyPart, variable: &str, removed: &mut Vec<InvisibleCharacter>) -> Text {
+fn remove_from_text(
+    text: &Text,
+    part: PropertyPart,
+    variable: &str,
+    removed: &mut Vec<InvisibleCharacter>,
+) -> Text {
     let mut cleaned = Text::empty_at(text.place());
     let mut copied_until = 0;
     for (start, character) in text.as_str().char_indices().filter(|(_, c)| invisible::name(*c).is_some()) {
@@ -56,7 +61,8 @@ fn clean(text: &Text, part: PropertyPart, variable: &str, removed: &mut Vec<Invi
         copied_until = end;
     }
 
-    if copied_until == 0 {
+    let has_invisible_character = copied_until > 0;
+    if !has_invisible_character {
         return text.clone();
     }
     cleaned.push(text.slice().range(copied_until..text.as_str().len()));

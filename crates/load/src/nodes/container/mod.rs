@@ -20,6 +20,7 @@ mod own_start;
 mod preparation;
 mod process;
 mod program;
+mod purpose;
 mod run;
 mod script_variables;
 mod shared_ids;
@@ -41,6 +42,8 @@ use process::ContainerReader;
 pub(crate) use process::ContainerResults;
 
 /// Adds what the containers run to the model, skipping the deployments before index `first_deployment`.
+///
+/// Also adds the embedded property files of the new nodes, and makes an id unknown if several nodes share it in a rewritten file.
 pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first_deployment: usize) -> ContainerResults {
     let mut deployments = std::mem::take(&mut model.deployments);
     let first_node = model.nodes.next();

@@ -193,7 +193,9 @@ fn jaas_path<'e>(
     variables.find_map(|variable| JaasFile::path_in_options(variable.value.as_ref()?.as_str()))
 }
 
-/// Returns the version numbers in the tag of `image`. No tag, or `latest`, stands for the newest release.
+/// Returns the version numbers in the tag of `image`, or an empty list if the release is unknown.
+///
+/// No tag, or `latest`, stands for the newest release, unless a digest such as `@sha256:…` pins the image.
 fn release_in_tag(image: &str) -> Vec<u32> {
     let reference = ImageReference::parse(image);
     // The tag of an image such as `kafka-connect-datagen` begins with the release of the connector.
@@ -204,6 +206,7 @@ fn release_in_tag(image: &str) -> Vec<u32> {
     let numbers = reference.version_numbers();
     // Karapace has moved to aiven-open, so the last image under its old name is not the newest.
     let has_moved = (reference.namespace, reference.name) == ("aiven", "karapace");
-    let is_newest = matches!(reference.tag, None | Some("latest")) && !has_moved && !image.contains('@');
+    let has_digest = image.contains('@');
+    let is_newest = matches!(reference.tag, None | Some("latest")) && !has_moved && !has_digest;
     if numbers.is_empty() && is_newest { vec![NEWEST_RELEASE] } else { numbers }
 }

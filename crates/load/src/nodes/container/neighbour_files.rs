@@ -1,4 +1,5 @@
-//! Reads the configuration files that are mounted into the container of a known program, such as Kafdrop or Logstash.
+//! Reads the configuration files that are mounted into the container of a known program, such as Kafdrop or Logstash, and checks
+//! the syntax of its YAML file.
 
 use super::view::ContainerView;
 use crate::shared::prelude::*;

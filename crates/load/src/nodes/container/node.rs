@@ -32,9 +32,9 @@ pub(super) fn read(reader: &mut Reader<'_>, inspected: InspectedContainer<'_>, n
             .get_or_insert_with(|| InputGap::new(process.name.span(), GapCause::PartialFile, why));
     }
     // Kubernetes is left out: its pods are meant to differ, and the id of each pod is worked out separately.
-    node.is_written_by_script = run.purpose == ContainerPurpose::Server
-        && !run.cluster_commands.edits.is_empty()
-        && !deployment.is_kubernetes();
+    let edits_file_before_start =
+        run.purpose == ContainerPurpose::Server && !run.cluster_commands.edits.is_empty();
+    node.is_written_by_script = edits_file_before_start && !deployment.is_kubernetes();
     node.settings.shrink();
     add_formats_and_cluster_ids(inspected, &mut node);
 
@@ -120,6 +120,8 @@ fn fill_settings(reader: &mut Reader<'_>, inspected: InspectedContainer<'_>, nod
 }
 
 /// Adds the container's `kafka-storage format` commands, and the cluster ids that they and the init containers use.
+///
+/// An id that differs in each pod of a StatefulSet is marked as random.
 fn add_formats_and_cluster_ids(inspected: InspectedContainer<'_>, node: &mut Node) {
     let InspectedContainer { deployment, process_ref, container, run, .. } = inspected;
     let init_formats = container.init_script.format_calls();
@@ -178,6 +180,9 @@ fn configuring_files(deployment: &Deployment, container: &ContainerView<'_>) -> 
 }
 
 /// Records whether the input shows all variables and files that the node's container gets.
+///
+/// Clears the entrypoint's `has_all_variables` if the deployment was not read completely. Sets `shows_all_files` if it was, and the
+/// container's start is known and adds no file. Unknown variables alone do not prevent that for an unmodified entrypoint.
 pub(super) fn record_completeness(
     node: &mut Node,
     container: &ContainerView<'_>,

@@ -11,6 +11,8 @@ use kraftlint_model::Networking;
 use kraftlint_reading::text::Holes as _;
 
 /// Fills in the settings of `node` from the last command that starts Kafka. Returns `false` if the container is not a node.
+///
+/// Also records the variables for Kafka's scripts, and the cluster id with which the build formats the storage.
 pub(super) fn fill_settings(
     reader: &mut Reader<'_>,
     inspected: InspectedContainer<'_>,
@@ -36,6 +38,7 @@ pub(super) fn fill_settings(
 
     apply_overrides(node, start);
     add_cluster_id_of_build(inspected, node);
+    // A public base image adds no settings of its own, so a complete file is all that Kafka gets.
     node.is_image_known |= node.settings_gap.is_none() && container.is_built_on_public_image();
     true
 }

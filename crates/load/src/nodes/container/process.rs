@@ -56,6 +56,8 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
     }
 
     /// Adds what the container `process_ref` runs to the model, and stores what was learnt about it in its process.
+    ///
+    /// Adds nothing for a template, or for a pod that shows too little to be checked, which is reported as unread instead.
     pub(super) fn read_container(
         &mut self,
         deployment: &mut Deployment,
@@ -221,12 +223,11 @@ impl<'s, 'r> ContainerReader<'s, 'r> {
     fn take_image_parts(&self, container: ContainerView<'_>, neighbour: Option<&Neighbour>) -> ImageParts {
         let process = container.process;
         let variables = container.image_variables(&process.environment).collect();
-        let keeps_image = container.built.is_some()
-            && (neighbour.is_some()
-                || container
-                    .recognise_image(self.reader.options_of_process(process).images)
-                    .facts
-                    .is_kafka());
+        let is_kafka_image = || {
+            let described_images = self.reader.options_of_process(process).images;
+            container.recognise_image(described_images).facts.is_kafka()
+        };
+        let keeps_image = container.built.is_some() && (neighbour.is_some() || is_kafka_image());
         ImageParts { variables, built: if keeps_image { container.built.map(Box::new) } else { None } }
     }
 }

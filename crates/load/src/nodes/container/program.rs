@@ -1,14 +1,14 @@
 //! Works out what a container runs, from its entrypoint and command, and from the available scripts that they call.
 
 use super::guards::depends_on_unseen_file;
+use super::purpose::purpose_of_script;
 use super::run::{ContainerPurpose, ContainerRun, is_assignment};
 use super::start_input;
-use super::view::{ContainerView, VariableClaim};
+use super::view::ContainerView;
 use crate::shared::image::script_walk::ScriptWalk;
 use crate::shared::prelude::*;
 use crate::shared::shell::command_kinds::ClusterCommands;
 use kraftlint_knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint, uses_entrypoint};
-use kraftlint_reading::text::Holes as _;
 
 /// The prefixes of the scripts that belong to a vendor's image or to the shell, and not to the user.
 const BUILT_IN_SCRIPTS: [&str; 4] =
@@ -168,60 +168,4 @@ fn ends_with_topics_tool(script: &Script) -> bool {
         commands.filter_map(|command| Some(path::file_name(command.words.first()?.text.as_str())));
     let last = programs.rfind(|program| !matches!(*program, "echo" | "printf" | "true" | "exit"));
     last.is_some_and(|program| program.starts_with("kafka-topics"))
-}
-
-/// Returns the highest purpose among the commands of `script`, ignoring the calls of its own functions.
-fn purpose_of_script(container: &ContainerView<'_>, script: &Script) -> ContainerPurpose {
-    let mut purpose = ContainerPurpose::Idle;
-    for command in script.commands.iter().filter(|command| !script.functions.contains(command.program())) {
-        match purpose_of_command(container, command) {
-            // An unknown program after a tool, as in `cub kafka-ready … && ./app`, is only taken for a server if the container has
-            // server variables of its own.
-            ContainerPurpose::Unknown
-                if purpose == ContainerPurpose::Client && container.claim != VariableClaim::Own => {}
-            command_purpose => purpose = purpose.max(command_purpose),
-        }
-    }
-    purpose
-}
-
-fn purpose_of_command(container: &ContainerView<'_>, command: &Command) -> ContainerPurpose {
-    // Commands that run elsewhere do not concern this container.
-    if command.only_starts_commands || !command.hosts.is_empty() {
-        return ContainerPurpose::Idle;
-    }
-    let Some(first_word) = command.words.first() else { return ContainerPurpose::Idle };
-    if command.words.iter().any(|word| container.names_entrypoint(word.text.as_str())) {
-        return ContainerPurpose::Entrypoint;
-    }
-    if script::starts_server(command) {
-        return ContainerPurpose::Server;
-    }
-
-    let program_path = first_word.text.as_str();
-    let file_name = path::file_name(program_path);
-    let name = by_name::without_sh_extension(file_name);
-    match name {
-        // A shell without a script waits for a user.
-        _ if script::is_shell(name) && script::called_script(command).is_none() => ContainerPurpose::Idle,
-        // The remaining parts of Confluent's entrypoint do not start anything.
-        _ if program_path.starts_with("/etc/confluent/docker/") => ContainerPurpose::Idle,
-        _ if program_path.has_hole() => ContainerPurpose::Unknown,
-        // Formatting needs no connection to a broker.
-        "kafka-storage" => ContainerPurpose::Idle,
-        // MirrorMaker takes its addresses from its own file, and they are usually those of another cluster.
-        "connect-mirror-maker" | "kafka-mirror-maker" => ContainerPurpose::Idle,
-        // Of the checks in Confluent's `cub`, only `kafka-ready` is treated as a client of the brokers.
-        "cub" if !command.has_word("kafka-ready") => ContainerPurpose::Idle,
-        // These scripts start or stop a service, so they are not clients like Kafka's other tools below.
-        "kafka-rest-start"
-        | "kafka-rest-stop"
-        | "kafka-server-start"
-        | "kafka-server-stop"
-        | "zookeeper-server-stop" => ContainerPurpose::Unknown,
-        "cub" | "kafkacat" | "kcat" | "trogdor" => ContainerPurpose::Client,
-        _ if script::is_kafka_tool(name) => ContainerPurpose::Client,
-        _ if script::is_utility(file_name) => ContainerPurpose::Idle,
-        _ => ContainerPurpose::Unknown,
-    }
 }

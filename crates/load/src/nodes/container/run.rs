@@ -6,7 +6,7 @@ use kraftlint_model::deployments::start_commands::StartCommands;
 use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::text::Text;
 
-/// What a container runs. If it runs several things, the one that is declared last applies.
+/// What a container runs. If it runs several things, the greatest variant applies, so the order below matters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub(super) enum ContainerPurpose {
     /// Nothing that passes the variables to Kafka: the container sleeps, waits for a user's shell, or copies files.
@@ -24,7 +24,7 @@ pub(super) enum ContainerPurpose {
 
 impl ContainerPurpose {
     pub(super) fn may_start_server(self) -> bool {
-        self >= ContainerPurpose::Unknown
+        matches!(self, ContainerPurpose::Unknown | ContainerPurpose::Entrypoint | ContainerPurpose::Server)
     }
 }
 

@@ -9,6 +9,9 @@ use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_knowledge::script::FormatCall;
 
 /// Gives `node` the settings that are in the file at `config` when Kafka starts.
+///
+/// Settings become unknown if a command may change them in a way that cannot be simulated. Also records the node's formatted
+/// directories, and the property files that the commands read.
 pub(super) fn read(
     reader: &mut Reader<'_>,
     inspected: InspectedContainer<'_>,
@@ -35,8 +38,10 @@ pub(super) fn read(
     let mount = start.added_files.mount_at(&path);
     let original = start.added_files.text_at(reader, &path);
     let has_unknown_edit = simulated.is_none() && (original.is_some() || disk.was_written(config.as_str()));
+    let equals_original =
+        |text: &Text| original.as_ref().is_some_and(|original| is_unchanged(original, text));
     if let Some(file) = simulated
-        && !original.as_ref().is_some_and(|original| is_unchanged(original, &file.text))
+        && !equals_original(&file.text)
     {
         let parsed = edited::parse_known_keys(&file.text, &mut uncertainty);
         apply_edited_file(reader, node, &start, &parsed, config.span());

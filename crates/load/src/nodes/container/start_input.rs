@@ -52,9 +52,10 @@ fn is_working_directory_option(name: &str) -> bool {
 
 /// Returns `true` if the files show all variables that the user gives the container, including those of an image that the user builds.
 fn are_all_variables_known(container: &ContainerView<'_>) -> bool {
-    container.process.environment_gap.is_none()
-        && container.process.build.is_some() == container.built.is_some()
-        && (container.is_built_on_public_image() || container.built.is_none())
+    let has_unread_dockerfile = container.process.build.is_some() && container.built.is_none();
+    // A private base image may set variables of its own.
+    let has_private_base_image = || container.built.is_some() && !container.is_built_on_public_image();
+    container.process.environment_gap.is_none() && !has_unread_dockerfile && !has_private_base_image()
 }
 
 /// Returns `true` if the image may be based on Debian or Ubuntu, where `sh` is dash. Most public images are, and so is Bitnami's.

@@ -38,24 +38,24 @@ pub(super) fn report_gaps(reader: &mut Reader<'_>, inspected: InspectedContainer
     let InspectedContainer { container, run, .. } = inspected;
     if node.is_none() {
         let may_have_settings_in_image = may_have_settings_in_image(inspected);
-        if may_have_settings_in_image
-            && container
-                .recognise_image(reader.options_of_process(container.process).images)
-                .facts
-                .is_unknown()
-        {
+        let hides_settings = may_have_settings_in_image && has_unknown_image(reader, inspected);
+        let hides_start = starts_kafka_from_unread_file(reader, inspected);
+        if hides_settings || (hides_start && !may_have_settings_in_image) {
             report_container(reader, container.process);
         }
-        if !starts_kafka_from_unread_file(reader, inspected) {
+        // Skipped scripts only matter in a container that starts Kafka.
+        if !hides_start {
             return;
-        }
-        if !may_have_settings_in_image {
-            report_container(reader, container.process);
         }
     }
 
     reader.log.left_out.extend(script::left_out_script(&run.build_commands));
     reader.log.left_out.extend(script::left_out_script(&run.started.script.commands));
+}
+
+fn has_unknown_image(reader: &Reader<'_>, inspected: InspectedContainer<'_>) -> bool {
+    let described_images = reader.options_of_process(inspected.container.process).images;
+    inspected.container.recognise_image(described_images).facts.is_unknown()
 }
 
 /// Reports that the whole container of `process` could not be read.

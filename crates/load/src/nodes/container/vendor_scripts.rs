@@ -13,7 +13,8 @@ use kraftlint_knowledge::image::scripts::{
 /// The texts that mark the patches without which Confluent's images before 7.4 do not run in KRaft mode.
 const REQUIRED_KRAFT_PATCHES: [&str; 3] = ["KAFKA_ZOOKEEPER_CONNECT", "zk-ready", "kafka-storage format"];
 
-/// Returns `true` if the image starts like the vendor's: no build command and no mount changes what the start scripts read.
+/// Returns `true` if the image starts like the vendor's: it is official, and no build command, mount or `BASH_ENV` changes what the
+/// start scripts read.
 pub(super) fn are_pristine(container: &ContainerView<'_>, run: &ContainerRun) -> bool {
     are_pristine_apart_from_build(container, run) && run.build_commands.iter().all(leaves_startup_unchanged)
 }
@@ -81,7 +82,7 @@ fn is_known_patch(command: &Command) -> bool {
 pub(super) fn are_patched_for_kraft(inspected: InspectedContainer<'_>, node: &Node) -> bool {
     let InspectedContainer { container, environment, run, .. } = inspected;
     // Confluent 7.4 has Kafka 3.4.
-    let may_be_7_4_or_later = node.versions.bits() & VersionSet::since((3, 4, 0)).bits() != 0;
+    let may_be_7_4_or_later = node.versions.intersects(VersionSet::since((3, 4, 0)));
     if node.image.family() != Family::Confluent || may_be_7_4_or_later {
         return false;
     }

@@ -131,6 +131,8 @@ pub(super) fn add_applications(
 }
 
 /// Adds the clients and programs of a file that Ansible renders for a host.
+///
+/// They get the host's name and folder and the file's gap. A client without a known release gets the one in the file's path.
 pub(super) fn read_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered: &ClientFile) {
     let file = rendered.text.file();
     let (first_client, first_neighbour) = (model.clients.len(), model.neighbours.len());

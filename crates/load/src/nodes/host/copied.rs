@@ -76,6 +76,9 @@ fn path_in_image(built: &BuiltImage, file: &str) -> Option<String> {
 }
 
 /// Simulates the build of `image` and its start script up to the start of Kafka, and applies the result to `node`.
+///
+/// The node gets the Dockerfile's format commands for its file, and the edited settings of that file. It is marked as incomplete if
+/// the image has a start command that is not seen to start Kafka with the file.
 fn apply_build_and_start(reader: &mut Reader<'_>, node: &mut Node, image: &ImageWithCopy) {
     let ImageWithCopy { built, copy_path, .. } = image;
     let words = Vec::from_iter(
@@ -97,7 +100,8 @@ fn apply_build_and_start(reader: &mut Reader<'_>, node: &mut Node, image: &Image
     formats.extend(script.format_calls());
     // The format commands in separate script files are matched with their nodes later.
     add_formats(node, formats, |format| {
-        format.span.file == built.base.file() && format.config.as_ref().is_some_and(is_copy)
+        let is_in_dockerfile = format.span.file == built.base.file();
+        is_in_dockerfile && format.config.as_ref().is_some_and(is_copy)
     });
 
     let is_property_file = reader.sources.name(node.anchor.file).ends_with(".properties");

@@ -43,6 +43,7 @@ fn voters_with_port(voters: &Text, template: &Text) -> Option<Text> {
     let [before_port, from_port] = *Vec::from_iter(loop_text.split("}}:")) else { return None };
     let after_port = from_port.trim_start_matches(|c: char| c.is_ascii_digit());
 
+    // The only `{%` is that of the `for`, so no `if` or inner loop chooses the port.
     let is_simple_loop = before_port.contains('@') && before_port.matches("{%").count() == 1;
     let has_digits = after_port.len() < from_port.len();
     // `:909{{ loop.index }}` continues the port, but `:9093{{ "," if not loop.last }}` does not.

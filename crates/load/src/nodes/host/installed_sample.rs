@@ -5,7 +5,7 @@
 use crate::shared::prelude::*;
 use crate::shared::properties::edited;
 
-const QUORUM_KEYS: [&str; 2] = ["quorum.voters=", "quorum.bootstrap.servers="];
+const QUORUM_ASSIGNMENTS: [&str; 2] = ["quorum.voters=", "quorum.bootstrap.servers="];
 
 /// Returns the Kafka releases whose sample file `script` edits.
 ///
@@ -16,7 +16,7 @@ pub(super) fn releases(
     script: &Script,
     file: FileId,
 ) -> Option<VersionSet> {
-    if !script.mentions_any(&QUORUM_KEYS) {
+    if !script.mentions_any(&QUORUM_ASSIGNMENTS) {
         return None;
     }
 

@@ -143,6 +143,7 @@ impl<'t> Installer<'t> {
         file != config.file.text.file() && node_of_property_file(model, file).is_some()
     }
 
+    /// Builds the node for `config`, whose content is `parsed`, with the overrides of its start command and its format commands.
     fn build_node(
         &self,
         reader: &Reader<'_>,
@@ -162,9 +163,10 @@ impl<'t> Installer<'t> {
         node.cluster_ids.extend(config.formats.iter().filter_map(command_kinds::cluster_id));
 
         // A command that names the formatted directory may move it, or create a link to it.
+        let is_formatted_once = config.formats.len() == 1;
         node.formatted_dirs = config
             .formatted_dirs
-            .filter(|dirs| config.formats.len() == 1 && !self.has_word_starting_with(dirs.as_str()));
+            .filter(|dirs| is_formatted_once && !self.has_word_starting_with(dirs.as_str()));
         node.format_calls = config.formats;
         node
     }

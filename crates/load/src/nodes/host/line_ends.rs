@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn only_text_git_converts_to_lf() {
+    fn binary_files_are_not_converted() {
         let mut files = MemoryFiles::default();
         files.insert(".gitattributes", "* text=auto eol=lf\n/raw/** -text\nblob.sh binary\n");
         files.insert("raw/.gitattributes", "own.sh text\n");

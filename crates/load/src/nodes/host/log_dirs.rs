@@ -58,6 +58,7 @@ fn may_belong_to(sources: &Sources, model: &Model, node: NodeRef, meta: &MetaPro
         || meta.folder == path::child(&node.folder, process.name.as_str())
         || (is_renamed(sources, meta) && path::is_below(&meta.folder, &node.folder));
     let may_contain_meta = |mount: &Mount| match &mount.source {
+        // A bind mount whose source is unknown may be any folder.
         MountSource::Bind(_, folder) => {
             folder.as_ref().is_none_or(|folder| path::is_below(&meta.folder, folder))
         }

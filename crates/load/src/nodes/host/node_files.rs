@@ -47,7 +47,8 @@ impl NodeFileIndex {
             return Some(*node);
         }
 
-        let may_be_in_any_folder = known_path.len() < path.as_str().len() || known_path.starts_with('/');
+        let has_unknown_prefix = known_path.len() < path.as_str().len();
+        let may_be_in_any_folder = has_unknown_prefix || known_path.starts_with('/');
         let with_same_name = self.by_file_name.get(path::file_name(known_path))?;
         for root in [folder, path::parent(folder)] {
             let mut matches = nodes_below(with_same_name, root)

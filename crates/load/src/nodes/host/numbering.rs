@@ -32,6 +32,7 @@ pub(super) fn find(node: &Node, template: &Text) -> Option<HostNumbering> {
     let (group, id_offset) =
         id.strip_prefix("{{")?.strip_suffix("}}")?.split_once(".index(inventory_hostname)")?;
 
+    // In `{% for host in groups.kafka %}{{ loop.index }}@…`, the first `}` ends the loop's header, and the voter id follows.
     let voters = unrendered_value(template, node.settings.get("controller.quorum.voters")?)?;
     let (before_host, _) = voters.split_once(b'@')?;
     let (loop_header, voter_id) = before_host.split_once(b'}')?;

@@ -18,7 +18,8 @@ struct TopicScript {
     script: Arc<Script>,
 }
 
-/// Adds the topics that YAML files and Windows scripts create. Skips the Ansible tasks in `rendered`, whose topics are added elsewhere.
+/// Adds the topics that YAML files and Windows scripts create. Skips the Ansible tasks in `rendered`, whose topics are added elsewhere,
+/// and the commands whose bootstrap address is a variable.
 pub(super) fn add_topics(
     reader: &mut Reader<'_>,
     model: &mut Model,

@@ -10,6 +10,9 @@ use crate::shared::search::name_uses::NameSearch;
 use kraftlint_knowledge::kafka::placeholder;
 
 /// Returns the folders in which another file may replace the placeholders of `property_files` before Kafka reads them.
+///
+/// Such a file uses property files, `envsubst` or `kafka-server-start`, or defines a node, or is a script or env file that mentions one
+/// of the placeholders' variables.
 pub(super) fn find_reach(
     reader: &mut Reader<'_>,
     model: &Model,

@@ -24,6 +24,8 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, scripts: &[HostSc
 }
 
 /// Describes a `call` in `script`, with the client settings from the tool's config file or options.
+///
+/// The settings are left unknown if the task may fail, or if the script writes the config file itself.
 fn tool_invocation(reader: &mut Reader<'_>, script: &HostScript, mut call: BrokerToolCall) -> ToolInvocation {
     // A task that may fail can use wrong settings on purpose, for example to test that authentication is enforced.
     call.has_no_settings &= !script.may_fail;

@@ -23,7 +23,7 @@ pub(super) fn apply(
         let file = NodeFile {
             paths: &paths,
             node: node_ref,
-            started_as: paths.started().find(|config| paths.node_at(config) == Some(node_ref)),
+            started_as: paths.started_configs().find(|config| paths.node_at(config) == Some(node_ref)),
             is_started_anywhere: is_started(node_ref),
         };
         let edits = script.script.possible_edits.iter().filter(|edit| file.is_relevant(edit, script_names));
@@ -67,7 +67,7 @@ impl<'s> ScriptPaths<'s> {
     }
 
     /// Returns the paths with which the script starts Kafka.
-    fn started(&self) -> impl Iterator<Item = &'s Text> {
+    fn started_configs(&self) -> impl Iterator<Item = &'s Text> {
         self.script.script.starts.iter().filter_map(|start| start.config.as_ref())
     }
 
@@ -111,13 +111,17 @@ impl NodeFile<'_> {
             return self.started_as.is_some() || !is_unchanged_copy;
         }
 
-        let target_is_started = || self.paths.started().any(|config| config.as_str() == edit.file.as_str());
+        // The edit writes another file. Unless that is a node of its own, it may be the copy from which this node runs.
+        let target_is_started =
+            || self.paths.started_configs().any(|config| config.as_str() == edit.file.as_str());
         let writes_other_node =
             self.paths.node_at(&edit.file).is_some() || (self.is_started_anywhere && target_is_started());
         !writes_other_node
     }
 
-    /// Decides about an `edit` that only passes a path to a program, which may or may not write to it.
+    /// Returns `true` if the program to which `edit` passes a path may change this file or a copy of it.
+    ///
+    /// A script among `script_names` is analysed separately, so calling it only counts if it is passed this very file.
     fn may_be_changed_by_program(&self, edit: &ScriptEdit, script_names: &HashSet<&str>) -> bool {
         // If the script does not start the node, a program that is no editor more likely deploys the file than changes it.
         if self.started_as.is_none() {

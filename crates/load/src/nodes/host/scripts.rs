@@ -47,7 +47,10 @@ fn names_of_rendered_templates(reader: &Reader<'_>, model: &Model) -> BTreeSet<S
     names.filter(|name| !name.ends_with(".j2")).map(str::to_owned).collect()
 }
 
-/// Adds one script, unit or makefile to the model, and returns its commands if they may affect a node.
+/// Adds one script, unit or makefile to the model, with the topics and nodes that it creates. Returns its commands if they may
+/// affect a node.
+///
+/// `template_names` are the file names of the templates that were already rendered into nodes.
 fn read_script(
     reader: &mut Reader<'_>,
     model: &mut Model,
@@ -160,6 +163,7 @@ fn read_provisioning(
     path: &str,
     file: FileId,
 ) -> Option<LocatedScript> {
+    // This also adds the nodes that cloud-init sets up, so it runs even if its result is not used.
     let cloud_init_commands = read_cloud_init(reader, model, path, file);
     let ansible_edits = ansible::containers::property_file_edits(reader, file);
     let commands = if ansible_edits.is_empty() {

@@ -14,7 +14,9 @@ use kraftlint_knowledge::script::ServerStart;
 
 type StartsByNode<'s> = BTreeMap<NodeRef, Vec<&'s ServerStart>>;
 
-/// Applies the commands in `scripts` to the nodes of property files.
+/// Applies the commands in `scripts` to the nodes of property files, and adds a node for each further id that a file is started with.
+///
+/// Each node also gets the JAAS file that it is started with. If revisions are compared, the one in its folder is used as a fallback.
 pub(super) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[LocatedScript]) {
     let index = NodeFileIndex::new(&model.nodes, &reader.sources);
     let starts_by_node = match_starts(reader, model, &index, scripts);
@@ -105,7 +107,9 @@ fn add_node_with_same_file(
     let name =
         format!("{} (node.id={id})", relative_path.strip_suffix(".properties").unwrap_or(relative_path));
 
-    let mut node = standalone::build_node(file, &name, path::parent(path), &parsed, original.versions, true);
+    let is_used_verbatim = true;
+    let mut node =
+        standalone::build_node(file, &name, path::parent(path), &parsed, original.versions, is_used_verbatim);
     server_starts::apply_to_node(&mut node, starts);
     model.add_node(node);
 }

@@ -18,6 +18,7 @@ const EDITING_MODULES: [&str; 4] = ["lineinfile", "blockinfile", "ini_file", "as
 /// Adds a node for each template of server properties that no node has read yet.
 ///
 /// A template that may have generated the file of an existing node is skipped, unless the user names it explicitly.
+/// The existing nodes that were rendered without an inventory get their host numbering here too.
 pub(super) fn add_nodes(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
     numbering::add_for_unlisted_hosts(reader, model);
     let templates: Vec<_> =
@@ -88,6 +89,9 @@ impl<'c> TemplateContext<'c> {
         }
     }
 
+    /// Builds the node of `template`, with what the template shows about its group of hosts: the quorum, its port and the numbering.
+    ///
+    /// The node is incomplete if the template has conditional keys, a task may edit the result, or the template may be unused.
     fn build_node(&self, reader: &mut Reader<'_>, template: &ServerTemplate<'_>) -> Node {
         let name = reader.names.below_root(template.path);
         let folder = path::parent(template.path);

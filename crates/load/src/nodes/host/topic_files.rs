@@ -3,7 +3,10 @@
 use crate::shared::prelude::*;
 use crate::shared::properties::owner::TOPIC_NAME_KEYS;
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_model::{Topic, TopicFile};
+use kraftlint_model::{ClusterRef, Topic, TopicFile};
+
+/// The key in `Model::topic_files` for the files that are not assigned to a cluster.
+const NO_CLUSTER: Option<ClusterRef> = None;
 
 const SIZE_LIMIT_KEY: &str = "max.message.bytes";
 const FILE_NOTE: &str = "the settings of a topic";
@@ -24,7 +27,7 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, file: FileId, pars
     let max_message_bytes = value(SIZE_LIMIT_KEY).cloned();
 
     reader.log.note(path, max_message_bytes.is_some(), FILE_NOTE);
-    model.topic_files.entry(None).or_default().push(TopicFile { file, name, max_message_bytes });
+    model.topic_files.entry(NO_CLUSTER).or_default().push(TopicFile { file, name, max_message_bytes });
 }
 
 /// Returns the topic that `file` is named after: `orders` for `orders.properties` and for `topic-orders.properties`.
@@ -64,7 +67,7 @@ pub(super) fn resolve_config_files(reader: &mut Reader<'_>, model: &mut Model) {
         let Some(path) = path else { continue };
         let Ok((file, parsed)) = reader.open_properties(&path) else { continue };
 
-        // The last entry is a stand-in for the settings in the file.
+        // `Topic::unread_config_file` has found the path in the last entry, which the file's settings now replace.
         topic.configs.pop();
         for line in &parsed.properties {
             topic.configs.push((line.key.clone(), placeholder::replace_with_holes(&line.value)));
@@ -72,7 +75,7 @@ pub(super) fn resolve_config_files(reader: &mut Reader<'_>, model: &mut Model) {
         reader.log.note(&path, true, FILE_NOTE);
         applied.insert(file);
     }
-    model.topic_files.entry(None).or_default().retain(|topic| !applied.contains(&topic.file));
+    model.topic_files.entry(NO_CLUSTER).or_default().retain(|topic| !applied.contains(&topic.file));
 }
 
 fn config_file_argument(topic: &Topic) -> Option<&str> {

@@ -26,6 +26,8 @@ pub(crate) fn narrow_by_cluster(nodes: &mut Table<NodeRef, Node>, clusters: &Clu
 }
 
 /// Keeps only the releases that accept the format commands of each node and of the whole cluster.
+///
+/// Skips the nodes whose release is named directly. A formatted node that seemed older than Kafka 3.0 loses that evidence first.
 fn narrow_by_formats(nodes: &mut Table<NodeRef, Node>, cluster: &Cluster) {
     // The evidence from the cluster's commands only depends on a node's releases, which most nodes have in common.
     let mut cluster_evidence_cache = HashMap::default();

@@ -26,7 +26,9 @@ pub(crate) fn find_downloads(reader: &Reader<'_>, model: &Model) -> Vec<KafkaDow
         .collect()
 }
 
-/// Searches the text of `file` instead of its commands, because the model lacks the earlier stages of a Dockerfile.
+/// Returns the download in `file`, unless the file also mentions Apache's archive.
+///
+/// The text is searched instead of the commands, because the model lacks the earlier stages of a Dockerfile.
 fn download_in_file(reader: &Reader<'_>, model: &Model, file: FileId) -> Option<KafkaDownload> {
     let code = reader.code(file);
     // The file probably falls back to the archive, which keeps all releases.

@@ -3,9 +3,6 @@
 //! `--kafka-version`, the image's tag, a Dockerfile and paths name the release directly. Without any of these, the release is inferred
 //! from keys and values that only some releases know, and then from the other nodes of the cluster. A key that contradicts a directly
 //! named release is a finding (KL502, KL504), not evidence.
-//!
-//! In paths, variables and tags of unknown images, an unknown patch release is only accepted from 3.9 on: `3.3.8` is probably the
-//! version of another program.
 
 mod before_kraft;
 mod cluster;
@@ -56,6 +53,9 @@ pub(crate) fn determine_releases(reader: &Reader<'_>, model: &mut Model) {
 }
 
 /// Gives `node` the release that `evidence` names.
+///
+/// A KRaft node with a release before 3.0 gets all releases with KRaft mode instead. If only paths name the releases of a node outside
+/// a container, its settings may choose among them.
 fn apply_named_release(node: &mut Node, evidence: ReleaseEvidence) {
     node.add_release_evidence(evidence);
     if node.is_before_3_0() && is_kraft(node) {
@@ -70,9 +70,8 @@ fn apply_named_release(node: &mut Node, evidence: ReleaseEvidence) {
 
 /// Narrows down the releases of a node for which nothing names one, by its kind of image and by its settings.
 fn infer_release(node: &mut Node, process: Option<&Process>) {
-    if node.versions != VersionSet::all()
-        && let Some(image) = image_reference(node, process)
-    {
+    let is_limited_by_image = node.versions != VersionSet::all();
+    if is_limited_by_image && let Some(image) = image_reference(node, process) {
         node.add_release_evidence(image_evidence(
             ReleaseEvidenceKind::Image,
             image,

@@ -12,6 +12,8 @@ use kraftlint_model::{ReleaseEvidence, ReleaseEvidenceKind};
 const METADATA_VERSION_VALIDATOR: &str = "[0.8.0, ";
 
 /// Keeps only the releases that know the node's keys, and the releases and classes named in their values.
+///
+/// Each setting that narrows the releases is recorded as evidence. A key that was removed before Kafka 3.0 may override all of them.
 pub(super) fn narrow_by_settings(node: &mut Node) {
     let in_kraft_mode = is_kraft(node);
     let mut remaining = node.versions;
@@ -43,8 +45,9 @@ pub(super) fn narrow_by_settings(node: &mut Node) {
         narrow(setting, releases);
     }
 
-    let may_be_before_kafka_3 =
-        !in_kraft_mode && remaining.oldest() == VersionSet::all().oldest() && node.image.facts.is_unknown();
+    // Only a ZooKeeper broker without a known image can be older than 3.0, and only if no setting has ruled out the oldest release.
+    let allows_oldest_release = remaining.oldest() == VersionSet::all().oldest();
+    let may_be_before_kafka_3 = !in_kraft_mode && allows_oldest_release && node.image.facts.is_unknown();
     if may_be_before_kafka_3
         && let Some(setting) = node.settings.iter().find(|setting| was_removed_before_catalog(setting.key()))
     {
@@ -89,7 +92,8 @@ fn setting_evidence(setting: &Setting, named: NamedReleases) -> ReleaseEvidence 
 
 /// Returns `true` if Kafka once had `key`, but no release in the catalog does.
 fn was_removed_before_catalog(key: &str) -> bool {
-    catalog::known_in(ConfigScope::Server, key) == 0
+    let is_in_catalog = catalog::known_in(ConfigScope::Server, key) != 0;
+    !is_in_catalog
         && catalog::key_changes(ConfigScope::Server, key)
             .any(|change| change.kind == ChangeKind::Gone && change.key == key)
 }
@@ -116,7 +120,8 @@ fn releases_knowing(node: &Node, setting: &Setting, in_kraft_mode: bool) -> Vers
 
     let all = VersionSet::all();
     let releases = releases_in_catalog(key, value);
-    if releases.is_empty() || releases == all || value.is_empty() || catalog::is_extra(key) {
+    let is_in_some_releases_only = !releases.is_empty() && releases != all;
+    if !is_in_some_releases_only || value.is_empty() || catalog::is_extra(key) {
         return all;
     }
     // Confluent Server has some keys before Kafka does.

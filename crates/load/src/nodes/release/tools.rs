@@ -12,7 +12,8 @@ pub(super) fn assign_client_releases(reader: &Reader<'_>, model: &mut Model) {
             continue;
         };
         let tool_releases = releases_of_tool(reader, model, tool).unwrap_or_else(VersionSet::all);
-        let releases = releases_by_file.entry(first_setting.name.file()).or_insert(VersionSet::NONE);
+        let settings_file = first_setting.name.file();
+        let releases = releases_by_file.entry(settings_file).or_insert(VersionSet::NONE);
         *releases = releases.or(tool_releases);
     }
 

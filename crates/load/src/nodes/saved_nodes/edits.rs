@@ -14,13 +14,14 @@ const KAFKA_KEYWORDS: [&str; 5] = ["kafka", "kraft", "quorum", "node.id", "serve
 impl SavedNodeFolders {
     /// Records the digests of each home's files, and compares them with those of the earlier revision.
     ///
+    /// The saved files of a home are marked as outdated if one of its source files has changed, but none of the saved files has.
     /// This must run before [`Self::close_gaps`], which removes unread deployments from the model.
     pub(crate) fn find_outdated_files(&self, reader: &Reader<'_>, model: &mut Model) {
         if self.homes.is_empty() || !reader.options.is_compared {
             return;
         }
         let mut digests_by_home = self.digest_source_files(reader, model);
-        let finished = &mut model.snapshots;
+        let snapshots = &mut model.snapshots;
 
         for (folder, home) in &self.homes {
             let mut current = digests_by_home.remove(folder).unwrap_or_default();
@@ -36,9 +37,9 @@ impl SavedNodeFolders {
                 && let Some(previous) = earlier.model.snapshots.digests.get(&key)
                 && let Some(source) = source_changed_without_saved_files(previous, &current)
             {
-                finished.outdated.extend(home.saved_files.iter().map(|file| (*file, source.clone())));
+                snapshots.outdated.extend(home.saved_files.iter().map(|file| (*file, source.clone())));
             }
-            finished.digests.insert(key, current);
+            snapshots.digests.insert(key, current);
         }
     }
 
@@ -77,10 +78,10 @@ fn may_deploy_nodes(reader: &Reader<'_>, file: &str, relative_path: &str) -> boo
     if by_name::is_for_provisioning(file) || by_name::is_template(relative_path) || is_env_file {
         return true;
     }
-    if !by_name::has_general_purpose_format(relative_path)
-        || relative_path.starts_with('.')
-        || relative_path.contains("kraftlint")
-    {
+
+    // Hidden paths such as `.github/…` and files such as `kraftlint.toml` may mention Kafka, but are not taken to deploy it.
+    let is_tooling = relative_path.starts_with('.') || relative_path.contains("kraftlint");
+    if !by_name::has_general_purpose_format(relative_path) || is_tooling {
         return false;
     }
     by_name::has_deployment_path(relative_path)

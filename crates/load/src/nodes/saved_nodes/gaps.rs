@@ -1,4 +1,4 @@
-//! Drops the reports about unread input for which the files saved from running nodes make up.
+//! Drops the reports about unread input if files saved from running nodes supply what is missing.
 
 use super::{Coverage, SavedNodeFolders};
 use crate::shared::prelude::*;
@@ -6,7 +6,9 @@ use kraftlint_model::{UnreadDeployment, UnreadKind};
 use kraftlint_reading::compose::ComposeProblem;
 
 impl SavedNodeFolders {
-    /// Removes the gaps that saved nodes close from the model. This must run after all gaps are known.
+    /// Removes the gaps that saved nodes close from the model, and records the Bitnami releases that they stand in for.
+    ///
+    /// This must run after all gaps are known.
     pub(crate) fn close_gaps(&self, reader: &Reader<'_>, model: &mut Model) {
         if self.homes.is_empty() {
             return;
@@ -18,9 +20,9 @@ impl SavedNodeFolders {
             // Saved nodes that only complete their own containers say nothing about a further container.
             let required =
                 if overlooked.process.is_some() { Coverage::Deployments } else { Coverage::Settings };
-            self.coverage_at(reader, overlooked.place) < required
+            !self.coverage_at(reader, overlooked.place).includes(required)
         });
-        model.skipped_input.retain(|gap| self.coverage_at(reader, gap.span) < Coverage::Deployments);
+        model.skipped_input.retain(|gap| !self.coverage_at(reader, gap.span).includes(Coverage::Deployments));
 
         let saved_files = &model.snapshots.files;
         model.problems.retain(|problem| {
@@ -33,7 +35,7 @@ impl SavedNodeFolders {
 
         let charts = model.bitnami_releases.iter().map(|release| release.place);
         model.snapshots.charts =
-            charts.filter(|span| self.coverage_at(reader, *span) > Coverage::Nothing).collect();
+            charts.filter(|span| self.coverage_at(reader, *span) != Coverage::Nothing).collect();
     }
 
     /// Returns the coverage of the saved nodes that apply to the file with `span`.
@@ -42,6 +44,7 @@ impl SavedNodeFolders {
         self.nearest_home(path::parent(file)).map_or(Coverage::Nothing, |(_, home)| home.coverage)
     }
 
+    /// Returns `true` if the saved nodes show what `unread` would have deployed.
     fn makes_up_for(
         &self,
         reader: &Reader<'_>,
@@ -55,7 +58,7 @@ impl SavedNodeFolders {
             return true;
         }
         required_coverage(&unread.kind)
-            .is_some_and(|required| self.coverage_at(reader, unread.span) >= required)
+            .is_some_and(|required| self.coverage_at(reader, unread.span).includes(required))
     }
 }
 

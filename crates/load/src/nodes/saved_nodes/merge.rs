@@ -7,7 +7,9 @@
 use crate::shared::prelude::*;
 use kraftlint_model::snapshots::nodes::{CORE_KEYS, SnapshotDifference, SnapshotView};
 
-/// Merges the settings of `saved` into the node `node_ref`, and marks that node as finished.
+/// Merges the settings of `saved` into the node `node_ref`, adds the saved file to its files, and marks it as completed.
+///
+/// Outside [`SnapshotView::Saved`], the differences in the [`CORE_KEYS`] are recorded too, except for an operator's node.
 pub(super) fn complete_node(model: &mut Model, node_ref: NodeRef, saved: Node, view: SnapshotView) {
     let Some(node) = model.nodes.get_mut(node_ref) else { return };
     if node.operator_member.is_some() {
@@ -61,6 +63,8 @@ fn fill_unknown_settings(node: &mut Node, saved: &Node) {
 }
 
 /// Replaces all settings of `node` with the saved ones. Only the `--override` arguments stay, because they are not in the file.
+///
+/// The node's anchor moves to the saved file.
 fn overwrite_settings(node: &mut Node, saved: &Node) {
     let mut settings: KafkaSettings = saved.settings.iter().cloned().collect();
     for setting in node.settings.iter() {
@@ -94,8 +98,8 @@ fn keeps_setting(node: &Node, setting: &Setting, saved: &Node) -> bool {
     reaches_kafka || (is_certain(node, setting) && CORE_KEYS.contains(&setting.key()))
 }
 
-/// Returns `true` for a founding key with an unknown value that the saved file lacks. The value was probably empty, or not meant for
-/// this node.
+/// Returns `true` if `setting` is one of the [`CORE_KEYS`], has an unknown value and is missing from the saved file. The value was
+/// probably empty, or not meant for this node.
 fn turned_out_unset(setting: &Setting, saved: &Node) -> bool {
     setting.value.known_str().is_none()
         && CORE_KEYS.contains(&setting.key())

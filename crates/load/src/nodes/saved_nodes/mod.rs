@@ -16,6 +16,7 @@ mod matching;
 mod merge;
 mod replace;
 mod saved;
+mod stages;
 
 use std::collections::BTreeMap;
 
@@ -50,8 +51,17 @@ enum Coverage {
     Deployments,
 }
 
+impl Coverage {
+    /// Returns `true` if this coverage makes up for at least as much as `required`.
+    fn includes(self, required: Coverage) -> bool {
+        self >= required
+    }
+}
+
 impl SavedNodeFolders {
     /// Takes the saved files out of `found`, so that no other phase makes a node of them.
+    ///
+    /// For a plan, and in [`SnapshotView::Source`], the files are dropped instead of returned.
     pub(crate) fn take_from(
         reader: &mut Reader<'_>,
         found: &mut FoundFiles,
@@ -127,6 +137,8 @@ impl SavedNodeFolders {
 impl Home {
     /// Completes the `nodes` that have a saved `server.properties`, and removes them from that list. Returns the saved nodes that
     /// match none of them. `folder` is the path of this home.
+    ///
+    /// Also gives each saved `meta.properties` to its node or reports it as unused, and sets the coverage if a node was completed.
     fn complete_nodes(
         &mut self,
         reader: &mut Reader<'_>,

@@ -7,6 +7,9 @@ use kraftlint_model::HostPortTarget;
 use kraftlint_model::snapshots::nodes::CORE_KEYS;
 
 /// Returns the `candidates` from which the `saved_nodes` may have been deployed.
+///
+/// A candidate that shares a controller with them must be partly known, or have one of their ids. A candidate without known controller
+/// hosts must be partly known, or be an unstarted single node. A candidate with other controllers belongs to another cluster.
 pub(super) fn find_replaced<'m>(
     model: &'m Model,
     candidates: &[NodeRef],
@@ -35,13 +38,14 @@ pub(super) fn find_replaced<'m>(
     replaced
 }
 
+/// Returns `true` if the files leave the settings, image or identity of `node` open, or if it stands for any number of nodes.
 fn is_partly_known(model: &Model, node: &Node) -> bool {
-    let mut founding_settings = CORE_KEYS.iter().filter_map(|key| node.settings.get(key));
+    let mut core_settings = CORE_KEYS.iter().filter_map(|key| node.settings.get(key));
     node.settings_gap.is_some()
         || !node.is_image_known
         || node.id().is_none()
         || !is_single_running_node(model, node)
-        || founding_settings.any(|setting| setting.value.known_str().is_none())
+        || core_settings.any(|setting| setting.value.known_str().is_none())
 }
 
 /// Returns `true` for a property file with a single controller that nothing is known to start, such as the default file in a machine image.
@@ -66,7 +70,8 @@ pub(super) fn container_without_controller_port(
     None
 }
 
-/// Removes the `replaced` nodes from the model, and renumbers the nodes after them.
+/// Removes the `replaced` nodes from the model, with their property files. Renumbers the other nodes and the references
+/// to them in property files and snapshot differences.
 pub(super) fn remove_nodes(model: &mut Model, replaced: &HashSet<NodeRef>) {
     let mut new_refs = HashMap::default();
     for node in std::mem::take(&mut model.nodes).into_iter().filter(|node| !replaced.contains(&node.node_ref))

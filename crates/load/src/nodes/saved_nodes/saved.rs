@@ -93,13 +93,14 @@ fn read_server(reader: &Reader<'_>, file: FileId, folder: &str, parsed: &Propert
         "" => &file_name,
         folder_name => folder_name,
     };
+    let is_used_verbatim = true;
     let node = standalone::build_node(
         file,
         name,
         folder,
         parsed,
         reader.options_of_file(file).default_versions(),
-        true,
+        is_used_verbatim,
     );
 
     let settings = parsed.properties.iter().map(|line| {

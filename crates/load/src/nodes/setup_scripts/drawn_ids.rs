@@ -30,7 +30,8 @@ pub(super) fn id_generated_per_node(
         return None;
     }
 
-    let is_per_node = if generators.len() > 1 || first_generator.is_repeated {
+    let generates_several_ids = generators.len() > 1 || first_generator.is_repeated;
+    let is_per_node = if generates_several_ids {
         // With fewer ids than runs, one iteration may generate an id for several format commands.
         generators.len() >= runs.len()
     } else {

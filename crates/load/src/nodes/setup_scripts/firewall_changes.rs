@@ -1,4 +1,4 @@
-//! Extracts the changes that the commands of one script make to ufw or firewalld.
+//! Extracts the changes that the commands of one script make to ufw or firewalld, and weakens those that may be for another machine.
 
 use crate::shared::firewall::changes::{self, FirewallChange, FirewallStep};
 use crate::shared::firewall::{reloads, tasks};

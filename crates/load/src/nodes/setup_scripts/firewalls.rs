@@ -88,6 +88,9 @@ struct FirewallScript {
 
 impl FirewallScript {
     /// Adds this script to the machine of each node that it may affect. Returns `true` if it is likely to run on any of them.
+    ///
+    /// The script is likely to run on the machine of a target node if that is its only target, if it starts Kafka, or if it has a rule
+    /// for a Kafka port. A script in a side folder is only possible there if the machine already has a likely script.
     fn add_to_machines(
         &self,
         reader: &mut Reader<'_>,
@@ -128,7 +131,8 @@ fn names_kafka_port(step: &FirewallStep, listener_ports: &[u16]) -> bool {
     };
     let mut rules = step.change.added_rules().iter().chain(step.change.removed_rules());
     // A rule for all ports starts at 0, and says nothing about Kafka.
-    rules.any(|rule| *rule.ports.start() > 0 && covers_kafka_port(rule))
+    let is_for_all_ports = |rule: &FirewallRule| *rule.ports.start() == 0;
+    rules.any(|rule| !is_for_all_ports(rule) && covers_kafka_port(rule))
 }
 
 /// A script as it affects one machine.

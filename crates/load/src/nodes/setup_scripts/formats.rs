@@ -1,12 +1,10 @@
 //! Matches format commands with nodes when the config path does not identify one node, as in `-c "$(hostname)/server.properties"`,
 //! or with a path that every host has.
-//!
-//! A format command's options are not checked if another command may format the node, if the script chooses them
-//! by host, or if it is named like `format-first.sh`. A random cluster id is still reported, and the help text mentions the name.
 
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
+use super::config_paths;
 use super::drawn_ids::{self, FormatRun};
 use super::nearby::is_named_in;
 use super::script_nodes::{self, ScriptNodeFinder};
@@ -18,6 +16,9 @@ use kraftlint_model::{Cluster, Clusters};
 use kraftlint_reading::text::Holes as _;
 
 /// Records for each node the only command that may format it, and whether it gets a random cluster id of its own.
+///
+/// No command is recorded if the node already has one, if the script may skip some hosts, or if the script is named like
+/// `format-first.sh`. A random id is recorded in these cases too, provided that every candidate command generates one per node.
 pub(crate) fn assign_to_nodes(reader: &mut Reader<'_>, model: &mut Model, clusters: &Clusters) {
     for (node_ref, candidates) in collect_candidates(reader, model, clusters) {
         let Some(Node { format_calls, machine_setup, .. }) = model.nodes.get_mut(node_ref) else {
@@ -103,6 +104,7 @@ impl FormatCandidate {
         all_runs: &[FormatRun<'_>],
         limiting_word: Option<&str>,
     ) -> FormatCandidate {
+        // A word such as `first` only casts doubt on a command that matches several nodes.
         let limiting_path_word = if run.nodes.len() > 1 { limiting_word.map(str::to_owned) } else { None };
         let formats_all_nodes = run.nodes.len() == 1 || !may_skip_hosts(script, run.command);
         // A script's only format command may run on just one host, in which case one id is generated.
@@ -182,9 +184,9 @@ fn likely_nodes<'m>(sources: &Sources, mut nodes: Vec<&'m Node>, format: &Format
         nodes.retain(|node| is_named_in(node, host));
     }
 
-    if !script_nodes::retain_best_path_matches(sources, &mut nodes, config) {
+    if !config_paths::retain_best_path_matches(sources, &mut nodes, config) {
         // No node's file has this name, but each host may get a copy of its file at a path such as `/etc/kafka/broker.properties`.
-        if !script_nodes::is_installed_path(config) {
+        if !config_paths::is_installed_path(config) {
             return Vec::new();
         }
         script_nodes::retain_role_in_name(&mut nodes, path::file_name(config));
@@ -216,7 +218,8 @@ fn may_skip_hosts(script: &Script, format: &Command) -> bool {
     // A comparison may select a host, whereas a loop or a test for formatted storage treats all hosts alike.
     let compares =
         |command: &Command| command.texts().any(|word| matches!(word, "=" | "==" | "!=" | "=~" | "-eq"));
-    earlier_commands().any(compares) || (!format.is_repeated && !script.mentions("meta.properties"))
+    let treats_hosts_alike = || format.is_repeated || script.mentions("meta.properties");
+    earlier_commands().any(compares) || !treats_hosts_alike()
 }
 
 /// Returns the word in `script_path` which suggests that not every host runs the script, such as `first` in `format-first.sh`.

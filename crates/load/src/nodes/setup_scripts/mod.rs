@@ -3,6 +3,7 @@
 //! The files rarely say where a script runs, so most results are only likely, and must not cause an error. Only the cluster id from a
 //! unit's `EnvironmentFile=` and the directory ids of a format command that names its node are certain enough.
 
+mod config_paths;
 pub(crate) mod directory_ids;
 mod drawn_ids;
 mod firewall_changes;

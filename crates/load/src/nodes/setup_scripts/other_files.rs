@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::config_paths;
 use super::script_nodes::{self, ScriptNodeFinder};
 use crate::shared::prelude::*;
 use kraftlint_model::{ConfigPathMismatch, ScriptFile};
@@ -80,7 +81,7 @@ fn collect_paths(
     }
     for path in formatted {
         let mut best_matches = nodes.clone();
-        script_nodes::retain_best_path_matches(sources, &mut best_matches, path.as_str());
+        config_paths::retain_best_path_matches(sources, &mut best_matches, path.as_str());
         for node in best_matches {
             paths_by_node.entry(node.node_ref).or_default().formatted_for_node.push(path.clone());
         }
@@ -103,7 +104,7 @@ fn started_paths(reader: &Reader<'_>, script: &ScriptFile) -> Vec<Text> {
 fn is_file_of_node(sources: &Sources, path: &str, node: &Node) -> bool {
     // Many files are called `server.properties`, so the folder must then match too.
     let required_components = if path.ends_with("/server.properties") { 2 } else { 1 };
-    script_nodes::matching_components(sources, path, node) >= required_components
+    config_paths::matching_components(sources, path, node) >= required_components
 }
 
 /// Returns `true` if `node` names no machine and keeps its data in `/tmp`, as Kafka's sample files do.
@@ -113,6 +114,8 @@ fn looks_like_sample(node: &Node) -> bool {
 }
 
 /// Returns the path of the settings of `node` and the started path, if the scripts only start files that they never write or format.
+///
+/// Returns `None` unless the node is in KRaft mode, does not migrate from ZooKeeper and does not look like one of Kafka's samples.
 fn find_mismatch(sources: &Sources, node: &Node, paths: &MachinePaths) -> Option<ConfigPathMismatch> {
     let is_migrating = node.settings.get("zookeeper.connect").is_some();
     if !node.is_kraft() || is_migrating || paths.starts_configured_server || looks_like_sample(node) {
@@ -141,7 +144,7 @@ fn settings_path(sources: &Sources, node: &Node, paths: &MachinePaths, started: 
         if node.starts.iter().any(|start| start.span.file == formatted.place().file) {
             return None;
         }
-        if script_nodes::is_installed_path(formatted.as_str()) || formatted.as_str().contains("config/kraft/")
+        if config_paths::is_installed_path(formatted.as_str()) || formatted.as_str().contains("config/kraft/")
         {
             return Some(formatted.clone());
         }

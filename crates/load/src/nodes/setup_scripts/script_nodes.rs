@@ -1,13 +1,13 @@
-//! Works out on which nodes' machines a script runs, from the script's location and name, and from the config paths in its commands.
+//! Works out on which nodes' machines a script runs, from the script's location and from the hosts and roles in its path.
+//!
+//! Also provides the script's commands as they run there, with loops unrolled.
 
 use std::rc::Rc;
 
 use super::nearby::{NearbyNodes, is_named_in};
 use crate::shared::prelude::*;
-use crate::shared::properties::same_node::count_matching_path_suffix;
 use crate::shared::shell::pipelines;
 use kraftlint_model::NetworkStack;
-use kraftlint_reading::text::HOLE;
 
 /// The budget that comparing a script with one node costs.
 pub(super) const STEPS_PER_NODE: usize = 10;
@@ -163,24 +163,6 @@ fn retain_role(nodes: &mut Vec<&Node>, role: NamedRole) {
         }
         NamedRole::Broker => nodes.retain(|node| !node.is_controller()),
     }
-}
-
-/// Returns how many trailing components of `config_path` match the path of the file of `node`.
-pub(super) fn matching_components(sources: &Sources, config_path: &str, node: &Node) -> usize {
-    let Some(file) = node.files.first() else { return 0 };
-    count_matching_path_suffix(config_path, sources.name(*file))
-}
-
-/// Keeps the nodes whose files match `config_path` best. If not even a file name matches, keeps all nodes and returns `false`.
-pub(super) fn retain_best_path_matches(sources: &Sources, nodes: &mut Vec<&Node>, config_path: &str) -> bool {
-    let best = nodes.iter().map(|node| matching_components(sources, config_path, node)).max().unwrap_or(0);
-    nodes.retain(|node| matching_components(sources, config_path, node) == best);
-    best > 0
-}
-
-/// Returns `true` if `path` is a permanent location on a machine, rather than in the repository or in `/tmp`.
-pub(super) fn is_installed_path(path: &str) -> bool {
-    path.starts_with(['/', '~', HOLE]) && !path.starts_with("/tmp/")
 }
 
 /// Returns the commands of a script or CI pipeline, with shell loops unrolled and function calls expanded.

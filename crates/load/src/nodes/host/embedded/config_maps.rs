@@ -34,6 +34,8 @@ pub(crate) fn add_nodes(reader: &Reader<'_>, model: &mut Model, objects: &Kubern
 }
 
 /// Adds a node for the ConfigMap entry `text`, if it is a server property file.
+///
+/// The node is incomplete, and the settings that a command in the `generated` objects may edit are unknown.
 fn add_node(reader: &Reader<'_>, model: &mut Model, generated: &GeneratedObjects, name: &str, text: &Text) {
     let parsed = properties::parse_text(text.slice());
     let is_script = text.as_str().starts_with("#!") || by_name::has_sh_extension(name);

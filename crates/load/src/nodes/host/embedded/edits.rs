@@ -27,6 +27,8 @@ impl SurroundingCommands {
     }
 
     /// Applies the commands to `node`, whose settings are in `document`. Settings that an edit may change become unknown.
+    ///
+    /// If a command writes `document` to a file, the `--override` arguments of the starts with that file are applied too.
     pub(super) fn apply(&self, node: &mut Node, document: &Text) {
         let mut edits = self.edits.iter().enumerate();
         let Some((index, write)) = edits.find(|(_, edit)| writes_document(edit, document)) else {
@@ -61,6 +63,7 @@ fn writes_document(edit: &ScriptEdit, document: &Text) -> bool {
         AffectedSettings::Lines(text) => text.place().contains(document.slice().range(0..1).span()),
         _ => false,
     };
+    // The place of a document with variables is its opening line, such as `cat > $FILE <<EOF`, which names the written file.
     let is_on_opening_line =
         document.place().contains(edit.file.place()) && !document.place().contains(document.span());
     edit.certainly_writes && (has_document_text || is_on_opening_line)

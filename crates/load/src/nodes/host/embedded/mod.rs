@@ -77,8 +77,11 @@ impl ClaimedTexts {
                 .flat_map(|node| node.settings.iter().map(|setting| (setting.name.span(), node.node_ref)))
                 .collect()
         });
-        let (setting, node) = nodes_by_setting.range(Span { end: text.start, ..text }..).next()?;
-        text.contains(Span { end: setting.start, ..*setting }).then_some(*node)
+        // Spans are ordered by position, so this finds the first setting that begins at or after the start of `text`.
+        let text_start = Span { end: text.start, ..text };
+        let (setting, node) = nodes_by_setting.range(text_start..).next()?;
+        let setting_start = Span { end: setting.start, ..*setting };
+        text.contains(setting_start).then_some(*node)
     }
 }
 
@@ -93,6 +96,8 @@ struct OuterFile<'c> {
 
 impl OuterFile<'_> {
     /// Parses `documents`, and returns those with server settings that belong to no node yet.
+    ///
+    /// A document of an existing node outside a container is added to the model as a property file of that node.
     fn unclaimed_pieces(
         &self,
         reader: &mut Reader<'_>,
