@@ -33,12 +33,15 @@ pub(super) fn find<'m>(workloads: &[WorkloadObject<'m>], services: &GroupService
     let mut visited = HashSet::default();
     for workload in workloads.iter().filter(|workload| ordinals::may_be_node(workload)) {
         for object in updates::related_objects(workload, services) {
-            let is_checkable =
-                object.is_complete() && ["v1", "apps/v1"].contains(&object.root.str("apiVersion"));
-            if !is_checkable
-                || !visited.insert(object.kind.span())
-                || validation::is_patch_or_patched(workload.group, object)
-            {
+            // Other API groups reuse kinds such as `Service` with other fields.
+            let is_built_in = ["v1", "apps/v1"].contains(&object.root.str("apiVersion"));
+            if !object.is_complete() || !is_built_in {
+                continue;
+            }
+
+            // Several workloads may share a Service or a claim, and a patch may correct any value.
+            let is_first_visit = visited.insert(object.kind.span());
+            if !is_first_visit || validation::is_patch_or_patched(workload.group, object) {
                 continue;
             }
 
@@ -97,6 +100,7 @@ impl ObjectChecker<'_> {
         }
     }
 
+    /// Reports invalid port names, an unnamed port among several, and a headless Service of a type that needs a cluster IP.
     fn check_service(&mut self, spec: &YamlValue) {
         let ports = spec.items("ports");
         self.check_port_names(ports, PortOwner::Service);
@@ -161,7 +165,7 @@ impl ObjectChecker<'_> {
 }
 
 /// What a port belongs to. The rules for port names are stricter in a container than in a Service.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy)]
 enum PortOwner {
     Container,
     Service,
@@ -177,10 +181,15 @@ impl PortOwner {
 
     /// Returns `true` if `name` is a valid port name, regardless of its length.
     fn allows_characters_of(self, name: &str) -> bool {
-        if self == PortOwner::Container && (name.contains("--") || !name.contains(char::is_alphabetic)) {
-            return false;
+        let is_dns_label =
+            name.trim_matches('-') == name && name.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'));
+        match self {
+            PortOwner::Service => is_dns_label,
+            // A container's port needs an IANA service name, which has a letter and no adjacent hyphens.
+            PortOwner::Container => {
+                is_dns_label && !name.contains("--") && name.contains(char::is_alphabetic)
+            }
         }
-        name.trim_matches('-') == name && name.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'))
     }
 }
 

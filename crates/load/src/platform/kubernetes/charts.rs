@@ -1,4 +1,4 @@
-//! Finds the Helm charts among the input files, and decides which of them deploy Kafka.
+//! Finds the Helm charts among the input files, and decides which of them deploy Kafka and which are rendered.
 
 use std::collections::BTreeMap;
 
@@ -201,6 +201,7 @@ pub(crate) fn files_deploy_kafka(reader: &Reader<'_>, files: &[FileId]) -> bool 
         let shows_server = |(key, value): (&str, &str)| match key {
             "kind" => kafka_signs::OPERATOR_KINDS.contains(&value),
             "image" | "repository" => has_stateful_set && is_server_chart_or_image(value),
+            // Charts for Helm 2 list their dependencies in `requirements.yaml`.
             "name" => {
                 reader.sources.name(*file).ends_with("requirements.yaml") && is_server_chart_or_image(value)
             }

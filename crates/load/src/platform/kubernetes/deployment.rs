@@ -41,6 +41,7 @@ pub(super) fn read<'m>(
             Scaling::Manual
         };
         for pod_processes in processes::read_by_pod(workload, &services, scaling, gaps) {
+            // The model refers to a pod's main process by its index among all processes of the deployment.
             let main_offset =
                 pod_processes.iter().position(|process| process.phase == ProcessPhase::Main).unwrap_or(0);
             let main_index = deployment.processes.len() + main_offset;
@@ -76,6 +77,7 @@ fn relevant_workloads<'m>(group: &'m ObjectGroup<'m>) -> Vec<WorkloadObject<'m>>
     workloads
 }
 
+/// Reads the Services, policies, invalid objects and other facts that belong to `group` as a whole. `pods` is left empty.
 fn resources_without_pods<'m>(group: &ObjectGroup<'m>, services: &GroupServices<'m>) -> KubernetesResources {
     let fields = group.members.iter().flat_map(|object| object.root.walk());
     let machine_ports = fields.filter(|(key, _)| matches!(*key, "nodePort" | "hostPort"));
@@ -99,6 +101,7 @@ fn common_namespace(group: &ObjectGroup<'_>, workloads: &[WorkloadObject<'_>]) -
         return None;
     }
 
+    // An overlay may move the workloads to another namespace.
     let mut overlay_namespaces = group.overlays.iter().filter_map(|overlay| overlay.namespace.as_ref());
     if overlay_namespaces.any(|overlay_namespace| overlay_namespace != namespace) {
         return None;

@@ -80,6 +80,7 @@ fn belong_to_coexisting_clusters<'m>(
     second: &'m KubernetesObject,
 ) -> bool {
     let has_namespace = !first.namespace().is_empty() && is_literal(first.namespace());
+    // One chart or overlay applies both together. Written objects must name their namespace, and no overlay may change it.
     let share_namespace = group.generated.is_some() || (has_namespace && group.overlays.is_empty());
     share_namespace
         && strimzi_cluster_name(first) != strimzi_cluster_name(second)

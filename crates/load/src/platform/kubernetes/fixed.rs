@@ -1,14 +1,12 @@
 //! Reads the immutable fields of StatefulSets, claims and node pools, in a canonical form in which two revisions can be compared.
-//!
-//! Also provides that form for any YAML value, and the name and namespace that identify an object across revisions.
 
-use super::groups::ObjectGroup;
-use super::objects::KubernetesObject;
+use super::canonical::{canonical_text, or_default};
+use super::identity::{first_pod_name, object_identity};
 use super::substitution::is_literal;
 use super::workload::WorkloadObject;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
-use kraftlint_model::{ClaimTemplate, ImmutableSpec, ObjectField, ObjectName, PoolStorage, PoolVolume};
+use kraftlint_model::{ClaimTemplate, ImmutableSpec, ObjectField, PoolStorage, PoolVolume};
 
 /// Returns the immutable fields of a StatefulSet.
 ///
@@ -24,9 +22,9 @@ pub(super) fn stateful_set_spec(workload: &WorkloadObject<'_>) -> Option<Immutab
     // Labels that an overlay adds also go into the selector, so they may repair a mismatch and make the selector unknown.
     let gets_labels = group.context.gets_labels(object);
     let pod_labels = spec.string_pairs("template.metadata.labels");
-    if !gets_labels
-        && !spec.string_pairs("selector.matchLabels").iter().all(|label| pod_labels.contains(label))
-    {
+    let selects_own_pods =
+        || spec.string_pairs("selector.matchLabels").iter().all(|label| pod_labels.contains(label));
+    if !gets_labels && !selects_own_pods() {
         return None;
     }
 
@@ -43,20 +41,11 @@ pub(super) fn stateful_set_spec(workload: &WorkloadObject<'_>) -> Option<Immutab
         fields.push(("whenScaled", Text::hole(identity.name.span())));
     }
 
-    let claims = spec.lookup("volumeClaimTemplates");
-    let are_claims_known = matches!(claims, YamlValue::List(..) | YamlValue::Missing)
-        && !group.context.may_set_key(object, "volumeClaimTemplates");
-    let templates = if are_claims_known {
-        claims.list().iter().map(|template| claim_template(template, gets_labels)).collect()
-    } else {
-        None
-    };
-
     Some(ImmutableSpec {
         first_pod: first_pod_name(&identity, object),
         object: identity,
         fields,
-        templates,
+        templates: claim_templates(workload, gets_labels),
         deletes_claims_with_set: deletes_claims(workload, "whenDeleted"),
         deletes_claims_with_pods: deletes_claims(workload, "whenScaled"),
     })
@@ -78,7 +67,22 @@ fn deletes_claims(&WorkloadObject { group, object, .. }: &WorkloadObject<'_>, ev
         && !group.context.may_set_key(object, event)
 }
 
+/// Reads `volumeClaimTemplates`. Returns `None` if the list or the name of an entry is unknown, or if a patch may set the list.
+fn claim_templates(
+    &WorkloadObject { group, object, .. }: &WorkloadObject<'_>,
+    gets_labels: bool,
+) -> Option<Vec<ClaimTemplate>> {
+    let claims = object.root.lookup("spec").lookup("volumeClaimTemplates");
+    let is_readable = matches!(claims, YamlValue::List(..) | YamlValue::Missing);
+    if !is_readable || group.context.may_set_key(object, "volumeClaimTemplates") {
+        return None;
+    }
+    claims.list().iter().map(|template| claim_template(template, gets_labels)).collect()
+}
+
 /// Reads an entry of `volumeClaimTemplates`. Returns `None` if its name is unknown.
+///
+/// If the StatefulSet `gets_labels` from an overlay, the labels of the claim are a hole.
 fn claim_template(template: &YamlValue, gets_labels: bool) -> Option<ClaimTemplate> {
     let name = template.text("metadata.name").filter(|name| is_literal(name.as_str()))?;
     let value_at = |path: &str| canonical_text(template.lookup(path), &name);
@@ -134,6 +138,7 @@ pub(super) fn pool_storage(storage: &YamlValue) -> Option<PoolStorage> {
     Some(PoolStorage { kind, volumes })
 }
 
+/// Reads one volume of a pool. Only a JBOD volume has an `id`. Missing fields get the location of `anchor`.
 fn pool_volume(volume: &YamlValue, id: Option<u32>, anchor: Text) -> PoolVolume {
     PoolVolume {
         id,
@@ -146,80 +151,4 @@ fn pool_volume(volume: &YamlValue, id: Option<u32>, anchor: Text) -> PoolVolume 
         metadata: volume.text("kraftMetadata"),
         anchor,
     }
-}
-
-/// Returns the name and namespace that `object` has in the cluster. If an overlay may rename it, the name ends in a hole.
-pub(super) fn object_identity(group: &ObjectGroup<'_>, object: &KubernetesObject) -> ObjectName {
-    let overlays = group.context.overlays.including_object(object);
-    let mut name = canonical_text(object.root.lookup("metadata.name"), &object.kind);
-    if overlays.iter().any(|overlay| overlay.renaming_entry.is_some()) {
-        name.push_hole(name.span());
-    }
-
-    let mut with_namespace =
-        overlays.iter().filter_map(|overlay| Some((overlay, overlay.namespace.as_ref()?)));
-    let namespace = match (with_namespace.next(), with_namespace.next()) {
-        (None, _) => object.root.text("metadata.namespace"),
-        // The kustomization in the object's own folder overrides the object's namespace.
-        (Some((overlay, namespace)), None) if overlay.is_in_folder(group.folder) => {
-            Some(Text::decoded(namespace, name.span()))
-        }
-        // Any other overlay is only one of the ways to apply the object.
-        _ => None,
-    };
-    let namespace =
-        namespace.filter(|namespace| is_literal(namespace.as_str()) && !namespace.as_str().is_empty());
-    ObjectName { name, namespace }
-}
-
-/// Returns the name of the first pod of a StatefulSet, such as `kafka-0`.
-pub(super) fn first_pod_name(identity: &ObjectName, stateful_set: &KubernetesObject) -> String {
-    let ordinal =
-        or_default(canonical_text(stateful_set.root.lookup("spec.ordinals.start"), &identity.name), "0");
-    format!("{}-{}", identity.name.as_str(), ordinal.as_str())
-}
-
-/// Returns `value` in canonical form, or a hole if any part of it is unknown.
-///
-/// A missing value becomes an empty text at the location of `owner`.
-pub(super) fn canonical_text(value: &YamlValue, owner: &Text) -> Text {
-    let span = value.scalar().map(Text::span).or(value.place()).unwrap_or(owner.span());
-    match canonical_string(value) {
-        Some(string) => Text::decoded(string, span),
-        None => Text::hole(span),
-    }
-}
-
-/// Serialises `value` in flow style, such as `{a: 1, b: [x, y]}`. Returns `None` if any part of it is unknown.
-///
-/// As in Kubernetes, order matters in a list but not in a mapping, and an empty collection equals a missing one.
-fn canonical_string(value: &YamlValue) -> Option<String> {
-    let mut parts = Vec::new();
-    let (open, close) = match value {
-        YamlValue::Missing | YamlValue::Scalar(_, None) => return Some(String::new()),
-        YamlValue::Unknown(_) => return None,
-        YamlValue::Scalar(text, _) => return is_literal(text.as_str()).then(|| text.as_str().to_owned()),
-        YamlValue::List(items, _) => {
-            for item in items {
-                parts.push(canonical_string(item)?);
-            }
-            ('[', ']')
-        }
-        YamlValue::Map(entries, _) => {
-            for (key, value) in entries {
-                let string = canonical_string(value)?;
-                if !string.is_empty() || value.scalar().is_some() {
-                    parts.push(format!("{key}: {string}"));
-                }
-            }
-            parts.order();
-            ('{', '}')
-        }
-    };
-    Some(if parts.is_empty() { String::new() } else { format!("{open}{}{close}", parts.join(", ")) })
-}
-
-/// Returns `value`, or `default` at the same location if `value` is empty.
-pub(super) fn or_default(value: Text, default: &str) -> Text {
-    if value.as_str().is_empty() { Text::decoded(default, value.span()) } else { value }
 }

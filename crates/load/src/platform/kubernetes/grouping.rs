@@ -53,6 +53,8 @@ pub(super) fn group_objects<'m>(
 }
 
 /// Adds the groups of one folder or generated set to `groups`.
+///
+/// Written manifests that mention Kafka also see nearby Services, unless their own folder has a Service with the same name.
 fn add_groups<'m>(
     context: &'m ManifestContext<'m>,
     nearby_services: &NearbyServices<'m>,
@@ -90,6 +92,7 @@ fn split_alternative_files<'m>(objects: &[&'m KubernetesObject]) -> Vec<Partitio
         .copied()
         .filter(|object| object.pod_template().is_some() || kinds::defines_nodes(object))
         .collect();
+    // A workload and an operator's resource may share a name without being alternatives.
     let by_identity =
         group_by(&workloads, |object| (object.namespace(), object.name(), object.pod_template().is_some()));
     let duplicates = by_identity.into_values().filter(|definitions| definitions.len() > 1).flatten();

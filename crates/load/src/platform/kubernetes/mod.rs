@@ -8,6 +8,8 @@ mod applied;
 mod argo;
 mod bad_values;
 mod bitnami;
+mod broken_manifests;
+mod canonical;
 pub(crate) mod charts;
 pub(crate) mod commands;
 mod context;
@@ -18,6 +20,7 @@ mod field_paths;
 mod fixed;
 mod grouping;
 mod groups;
+mod identity;
 mod installs;
 pub(crate) mod kustomization_slips;
 pub(crate) mod kustomize;
@@ -28,11 +31,14 @@ mod node_dependencies;
 pub(crate) mod objects;
 pub(crate) mod operators;
 mod ordinals;
+mod pod_volumes;
 mod pods;
 mod processes;
 mod render;
+mod schema_violations;
 mod script_actions;
 mod service_links;
+mod service_manifest;
 mod services;
 mod substitution;
 mod updates;
@@ -68,6 +74,9 @@ pub(crate) struct Manifests {
 }
 
 /// Adds to `model` the deployments that the manifests among `candidates` define, and the nodes that operators create.
+///
+/// Also records the Bitnami releases, the notes about charts, how files are applied, the values that overlays replace, and the
+/// manifests that do not parse. Rendered files are added to `reader`.
 pub(crate) fn read(
     reader: &mut Reader<'_>,
     model: &mut Model,
@@ -85,7 +94,7 @@ pub(crate) fn read(
 
     let charts = ChartFolders::find(reader, &written_files);
     installs::slips::record_for_files(reader, &charts.values_files(&reader.sources));
-    model.unparsable_manifests = broken_manifests_without_nodes(&reader.sources, &objects);
+    model.unparsable_manifests = broken_manifests::without_nodes(&reader.sources, &objects);
 
     // From here on, the output of Helm and Kustomize takes the place of their input.
     let mut release_names = ReleaseNameResolver { routes: &routes, applied: &mut model.applied };
@@ -124,13 +133,6 @@ pub(crate) fn read(
     manifests
 }
 
-/// Returns the manifests that have a syntax error and show no sign of a Kafka node.
-fn broken_manifests_without_nodes(sources: &Sources, objects: &KubernetesObjects) -> HashSet<FileId> {
-    let mut files: HashSet<FileId> = objects.syntax_errors.iter().map(|error| error.span.file).collect();
-    files.retain(|file| !node_dependencies::may_concern_nodes(sources.file(*file).bytes()));
-    files
-}
-
 /// Records the overlay or values file behind each set of generated objects.
 fn add_variants(model: &mut Model, objects: &KubernetesObjects) {
     for generated in &objects.generated {
@@ -157,6 +159,8 @@ fn add_facts_for_comparison(
 }
 
 /// Adds a deployment for each group of objects, and then the nodes that operators create in these deployments.
+///
+/// Also records their doubts and the guessed release names in `model`, and what was too large to read in the log of `reader`.
 fn add_deployments(
     reader: &mut Reader<'_>,
     model: &mut Model,
@@ -191,8 +195,8 @@ fn add_deployments(
     }
     model.chart_notes.guessed_releases.clone_from(&rendered.guessed_names);
 
-    let other_appliers =
-        NonKustomizeAppliers::new(reader, routes, !model.applied.deployers_with_unknown_paths.is_empty());
+    let has_unknown_paths = !model.applied.deployers_with_unknown_paths.is_empty();
+    let other_appliers = NonKustomizeAppliers::new(reader, routes, has_unknown_paths);
     operators::add_resources(&deployed_groups, &other_appliers, model, &mut gaps);
     reader.log.unread.append(&mut unread);
     reader.log.left_out.append(&mut gaps);

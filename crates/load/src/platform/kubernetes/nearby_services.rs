@@ -39,6 +39,7 @@ impl<'m> NearbyServices<'m> {
             let name = MatchKey::Name(service.name());
             let mut keys = selector_keys(service);
             let matches_in_folder = |key: &MatchKey<'m>| keys_with_folder.contains(&(folder, key.clone()));
+            // A Service without a selector is skipped too, as `all` holds for an empty list.
             if matches_in_folder(&name) || keys.iter().all(matches_in_folder) {
                 continue;
             }
@@ -128,16 +129,21 @@ impl<'m> NearbyServices<'m> {
         let [service_file, workload_file] =
             [service_file, workload_file].map(|file| file.strip_prefix(common_folder).unwrap_or(file));
 
+        if by_name::is_sample_backup_or_note(service_file) {
+            return false;
+        }
+
         let workload_variant = by_name::variant_words(workload_file);
-        !by_name::is_sample_backup_or_note(service_file)
-            && by_name::variant_words(path::parent(service_file))
-                .iter()
-                .all(|word| workload_variant.contains(word))
+        let service_variant = by_name::variant_words(path::parent(service_file));
+        let is_for_same_variant = service_variant.iter().all(|word| workload_variant.contains(word));
+        // A Service whose path names no stage is for every stage.
+        is_for_same_variant
             && by_name::stage_in_path(service_file)
                 .is_none_or(|stage| by_name::stage_in_path(workload_file) == Some(stage))
     }
 }
 
+/// Returns `folder` and its parent. The parent of a top-level folder is the root, which is the empty path.
 fn folder_and_parent(folder: &str) -> impl Iterator<Item = &str> {
     path::upwards(folder).chain([""]).take(2)
 }

@@ -26,10 +26,13 @@ pub(super) fn read(group: &ObjectGroup<'_>, direction: PolicyDirection) -> Vec<N
     for object in &group.members {
         if !overlay_adds_labels && is_unmodified_standard_policy(group, object) {
             policies.extend(read_policy(object, direction));
-        } else if object.kind.as_str().ends_with("NetworkPolicy")
-            || (overlay_adds_labels && object.pod_template().is_some())
-        {
-            // This covers patched policies and other kinds, such as `CiliumNetworkPolicy`, and workloads whose labels are unknown.
+            continue;
+        }
+
+        // This covers patched policies and other kinds, such as `CiliumNetworkPolicy`.
+        let is_unevaluated_policy = object.kind.as_str().ends_with("NetworkPolicy");
+        let has_unknown_pod_labels = overlay_adds_labels && object.pod_template().is_some();
+        if is_unevaluated_policy || has_unknown_pod_labels {
             policies.push(unknown_policy(object));
         }
     }

@@ -7,7 +7,6 @@ use super::objects::KubernetesObject;
 use super::operators::kinds;
 use super::workload::is_kafka;
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs;
 
 /// The objects of one group that define its nodes, or that the nodes depend on.
 #[derive(Default)]
@@ -41,15 +40,4 @@ fn collect_node_scalars<'m>(group: &ObjectGroup<'m>) -> HashSet<&'m str> {
 fn is_kafka_workload_or_resource(group: &ObjectGroup<'_>, object: &KubernetesObject) -> bool {
     kinds::is_operator_resource(object)
         || object.containers().iter().any(|container| is_kafka(group, container))
-}
-
-/// Returns `true` if a line of `manifest` suggests a Kafka node. This is for files that do not parse.
-pub(super) fn may_concern_nodes(manifest: &[u8]) -> bool {
-    const NODE_KEYWORDS: [&str; 5] =
-        ["kafka.strimzi.io/", "platform.confluent.io/", "process.roles", "PROCESS_ROLES", "_LISTENERS"];
-    let names_kafka = |(key, value): (&str, &str)| {
-        (key.ends_with("image") || key == "app") && kafka_signs::is_server_chart_or_image(value)
-    };
-    kafka_signs::lines(manifest)
-        .any(|line| contains_any(line.text, &NODE_KEYWORDS) || line.key_and_value().is_some_and(names_kafka))
 }

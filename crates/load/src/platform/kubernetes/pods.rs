@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use super::services::GroupServices;
 use super::substitution::is_literal;
-use super::variables::{sources, unexpanded};
+use super::variables::{pod_identity, sources, unexpanded};
 use super::workload::{self, WorkloadObject};
-use super::{fixed, ordinals, service_links, variables, volumes};
+use super::{fixed, ordinals, pod_volumes, service_links, volumes};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_model::storage::mounts::providing_mount;
@@ -28,7 +28,7 @@ pub(super) fn read<'m>(
     let (unexpanded_variables, name_variables) = if has_custom_entrypoint {
         (Vec::new(), Vec::new())
     } else {
-        (unexpanded::find(workload), variables::pod_name_variables(container))
+        (unexpanded::find(workload), pod_identity::pod_name_variables(container))
     };
     let is_applied_as_written = object.is_complete() && !group.has_patches();
 
@@ -47,10 +47,7 @@ pub(super) fn read<'m>(
         },
         replicas: object.root.text("spec.replicas"),
         script: command_line(container),
-        probes: ["startupProbe", "readinessProbe", "livenessProbe"]
-            .into_iter()
-            .filter_map(|key| read_probe(container, container.lookup(key)))
-            .collect(),
+        probes: read_probes(container),
         commands: workload
             .init_and_main_containers()
             .filter_map(|container| read_command(workload, container))
@@ -76,10 +73,10 @@ pub(super) fn read<'m>(
             Vec::new()
         },
         has_kafka: workload::is_kafka(group, container),
-        per_pod_values: variables::per_pod_variables(container),
+        per_pod_values: pod_identity::per_pod_variables(container),
         secret_cluster_id: sources::secret_cluster_id(group, container),
         volumes: volumes::mounted_in(workload, container)
-            .map(|mounted| mounted.into_pod_volume(ordinal))
+            .map(|mounted| pod_volumes::read(mounted, ordinal))
             .collect(),
         may_get_volumes: may_have_unknown_volumes(workload),
     }
@@ -128,6 +125,11 @@ fn may_have_unknown_volumes<'m>(workload: &'m WorkloadObject<'m>) -> bool {
         || ["volumes", "volumeMounts", "volumeClaimTemplates"]
             .iter()
             .any(|key| group.context.may_set_key(object, key))
+}
+
+fn read_probes(container: &YamlValue) -> Vec<Probe> {
+    let keys = ["startupProbe", "readinessProbe", "livenessProbe"];
+    keys.into_iter().filter_map(|key| read_probe(container, container.lookup(key))).collect()
 }
 
 /// Reads a probe of `container`. Returns `None` unless it runs a command, or connects to the pod itself by TCP or HTTP.

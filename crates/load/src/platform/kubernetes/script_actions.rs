@@ -117,6 +117,7 @@ fn envsubst_inputs(script: &Script) -> impl Iterator<Item = &Text> {
 
 /// Returns one spelling for a kind that kubectl accepts in several, such as `cm`, `configmaps` and `ConfigMap`.
 fn normalise_kind(kind: &str) -> String {
+    // The API group and the plural ending are dropped, as in `statefulsets.apps`.
     match kind.split('.').next().unwrap_or(kind).trim_end_matches('s') {
         "cm" => "configmap".to_owned(),
         kind => kind.to_ascii_lowercase(),

@@ -62,6 +62,7 @@ fn harmful_variables(workload: &WorkloadObject<'_>, process: &Process, image: &T
 
     let rejected_by_kafka = image_facts.refused_variables.iter().map(|(name, _)| (*name).to_owned());
     let rejected_by_program = program.into_iter().flat_map(|program| {
+        // A refusal without `values` applies to any value, and so also to the injected address.
         let with_any_value = program.refused_settings.iter().filter(|refusal| refusal.values.is_empty());
         with_any_value.map(|refusal| program.variable_for_key(refusal.key))
     });
@@ -74,6 +75,7 @@ fn harmful_variables(workload: &WorkloadObject<'_>, process: &Process, image: &T
     {
         let version = ImageReference::parse(image.as_str()).version_numbers();
         for (name, releases) in program.port_variables {
+            // If the tag does not show the release, the variable is not reported.
             if releases.contains(&version) == Some(true) {
                 variables.push(HarmfulVariable { name: (*name).to_owned(), is_read_as_port: true });
             }

@@ -1,4 +1,4 @@
-//! Reads the Services of a group, and works out which pods they select and under which DNS names these pods can be reached.
+//! Works out which pods the Services of a group select, and under which DNS names these pods can be reached.
 
 use std::sync::Arc;
 
@@ -6,7 +6,7 @@ use super::groups::ObjectGroup;
 use super::labels::{PodLabel, pod_labels, without_ordinal};
 use super::objects::KubernetesObject;
 use super::ordinals;
-use super::substitution::{self, is_literal};
+use super::service_manifest::read_service;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kubernetes::POD_LABELS;
@@ -159,6 +159,7 @@ impl<'m> GroupServices<'m> {
     }
 }
 
+/// Lists each Service under the least used label of its selector. A pod must have every label, so one is enough to find the Service.
 fn index_by_rarest_label(entries: &[GroupService<'_>]) -> HashMap<PodLabel, Vec<usize>> {
     let mut counts: HashMap<&PodLabel, usize> = HashMap::default();
     for label in entries.iter().flat_map(|entry| &entry.workload_selector) {
@@ -197,7 +198,8 @@ fn allows_ordinal((key, value): &PodLabel, ordinal: u32) -> bool {
 
 /// Returns the names that pods have below their governing Service, such as `kafka-0.kafka-headless`.
 ///
-/// If `ordinal` is `None`, the names of all pods are returned.
+/// If `ordinal` is `None`, the names of all pods are returned, or only that of pod 0 if the ordinals are unknown.
+/// Without a `serviceName`, a pod only has such a name if it sets both `hostname` and `subdomain`.
 fn pod_host_names(workload: &KubernetesObject, ordinal: Option<u32>) -> Vec<String> {
     let governing_service = workload.root.str("spec.serviceName");
     if governing_service.is_empty() {
@@ -211,48 +213,4 @@ fn pod_host_names(workload: &KubernetesObject, ordinal: Option<u32>) -> Vec<Stri
         None => ordinals::declared_range(workload).unwrap_or(0..1),
     };
     ordinals.map(|ordinal| format!("{}-{ordinal}.{governing_service}", workload.name())).collect()
-}
-
-fn read_service(group: &ObjectGroup<'_>, object: &KubernetesObject) -> KubernetesService {
-    let spec = object.root.lookup("spec");
-    let ports = Vec::from_iter(spec.items("ports").iter().filter_map(read_port));
-    let selector = spec.string_pairs("selector");
-    let is_external = spec.str("type") == "ExternalName";
-    let may_publish_unready_pods =
-        spec.is_true("publishNotReadyAddresses") || !is_literal(spec.str("publishNotReadyAddresses"));
-
-    KubernetesService {
-        name: substitution::with_holes(&object.name_text()),
-        is_headless: spec.str("clusterIP") == "None",
-        is_public: matches!(spec.str("type"), "LoadBalancer" | "NodePort"),
-        is_external,
-        is_ready_only: !is_external && !may_publish_unready_pods,
-        is_unpatched: object.is_complete() && !group.context.may_be_patched(object),
-        has_all_ports: ports.len() == spec.items("ports").len(),
-        ports,
-        unmatched_labels: unmatched_labels(group, object, &selector),
-        selector_place: spec.span("selector").unwrap_or(object.kind.span()),
-        selector,
-    }
-}
-
-fn read_port(port: &YamlValue) -> Option<ServicePort> {
-    let target = port.text("targetPort").or_else(|| port.text("port"))?;
-    Some(ServicePort { port: port.port("port")?, target, node_port: port.text("nodePort") })
-}
-
-/// Returns the labels in the `selector` of `service` that no pod has. Returns none if a template or an overlay may change the labels.
-fn unmatched_labels(
-    group: &ObjectGroup<'_>,
-    service: &KubernetesObject,
-    selector: &[PodLabel],
-) -> Vec<PodLabel> {
-    let mut overlays = group.overlays.iter().copied().chain(group.context.overlays.including_object(service));
-    let labels_may_change = !service.is_complete()
-        || selector.iter().any(|(_, value)| substitution::has_placeholder(value))
-        || overlays.any(|overlay| overlay.first_change.is_some() || overlay.adds_labels);
-    if labels_may_change {
-        return Vec::new();
-    }
-    selector.iter().filter(|label| !group.context.any_pod_may_have_label(label)).cloned().collect()
 }

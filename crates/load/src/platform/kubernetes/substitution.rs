@@ -1,7 +1,7 @@
 //! Recognises the placeholders that Flux, `envsubst`, an Argo CD plugin or a pipeline fills in before a manifest is applied.
 //!
 //! That step is often in another repository, so placeholders are recognised by their form alone: `${NAME}`, `$NAME`, `#{NAME}#`,
-//! `<NAME>`, `__NAME__` or `NAME_PLACEHOLDER`.
+//! `<NAME>`, `__NAME__` or `NAME_PLACEHOLDER`. Their values are unknown, so they are replaced with holes.
 
 use std::ops::Range;
 
@@ -99,7 +99,8 @@ fn leading_placeholder(text: &str) -> Option<Placeholder<'_>> {
     // Kafka resolves `${file:/path:key}` with a config provider, whereas `${NAME:-default}` is shell syntax.
     let is_config_provider =
         after_name.strip_prefix(':').is_some_and(|path| !path.starts_with(['=', '-', '?', '+']));
-    let is_marked = (name.starts_with("__") && name.ends_with("__")) || name.contains("PLACEHOLDER");
+    let is_marked_as_placeholder =
+        (name.starts_with("__") && name.ends_with("__")) || name.contains("PLACEHOLDER");
     let end = match opener {
         "${" if !is_config_provider => offset_after(text, b'}')?,
         // Both `#{NAME}` and `#{NAME}#` are in use.
@@ -110,7 +111,7 @@ fn leading_placeholder(text: &str) -> Option<Placeholder<'_>> {
         // `<HOST>`, `<your-host>`, or `<path:secret/kafka#password>` for Argo CD's Vault plugin.
         "<" if is_uppercase || name == "path" || after_name.starts_with('-') => offset_after(text, b'>')?,
         "$" if is_uppercase => opener.len() + name_length,
-        "" if is_uppercase && is_marked => name_length,
+        "" if is_uppercase && is_marked_as_placeholder => name_length,
         _ => return None,
     };
     Some(Placeholder { range: 0..end, name })

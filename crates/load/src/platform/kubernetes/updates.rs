@@ -1,7 +1,9 @@
 //! Finds the objects that Kafka's pods depend on, and reads the fields that limit how these objects can be updated.
 
-use super::fixed::{self, canonical_text, or_default};
+use super::canonical::{canonical_text, or_default};
+use super::fixed;
 use super::groups::ObjectGroup;
+use super::identity::object_identity;
 use super::objects::KubernetesObject;
 use super::operators::kinds;
 use super::ordinals;
@@ -53,6 +55,7 @@ pub(super) fn related_objects<'m>(
         references.push(match key {
             "persistentVolumeClaim" => ("PersistentVolumeClaim", value.str("claimName")),
             "configMap" | "configMapKeyRef" | "configMapRef" => ("ConfigMap", value.str("name")),
+            // A plain Secret volume has `secretName`, whereas a projected source has `name`.
             "secret" if value.has("secretName") => ("Secret", value.str("secretName")),
             "secret" | "secretKeyRef" | "secretRef" => ("Secret", value.str("name")),
             _ => continue,
@@ -84,7 +87,7 @@ fn restricted_object(group: &ObjectGroup<'_>, object: &KubernetesObject) -> Opti
         return None;
     }
 
-    let identity = fixed::object_identity(group, object);
+    let identity = object_identity(group, object);
     let mut fields = restricted_fields(object, &identity.name)?;
     let gets_labels = group.context.gets_labels(object);
     for (key, value) in &mut fields {
@@ -155,6 +158,7 @@ fn immutable_data(object: &KubernetesObject) -> String {
     let mut entries = Vec::new();
     for field in ["binaryData", "data", "stringData"] {
         for (key, value) in object.root.string_pairs(field) {
+            // Decoding makes a value in a Secret's `data` equal to the same value in `stringData`.
             let decoded_value =
                 if field == "data" && object.is_kind("Secret") { decode_secret_value(&value) } else { None };
             entries.push(format!("{key}={}", decoded_value.unwrap_or(value)));

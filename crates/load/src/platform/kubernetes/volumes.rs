@@ -1,11 +1,10 @@
-//! Resolves the `volumeMounts` of a container to their volumes, claims and files.
+//! Resolves the `volumeMounts` of a container to their volumes and claims, and works out which files the container finds in them.
 
+use super::substitution;
 use super::workload::{self, WorkloadObject};
-use super::{fixed, substitution};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::{MISSING, YamlValue};
 use kraftlint_knowledge::kubernetes::decode_secret_value;
-use kraftlint_model::{PodVolume, VolumeClaim, VolumeSource};
 use kraftlint_reading::container::MountKind;
 use kraftlint_reading::jinja;
 
@@ -22,17 +21,18 @@ pub(super) fn mounted_in<'m>(
 
 /// An entry of `volumeMounts`, with its volume.
 pub(super) struct MountedVolume<'m> {
-    workload: &'m WorkloadObject<'m>,
-    name: Text,
+    pub(super) workload: &'m WorkloadObject<'m>,
+    pub(super) name: Text,
     /// The mount path.
     pub(super) target: Text,
-    mount: &'m YamlValue,
+    /// The entry of `volumeMounts`.
+    pub(super) mount: &'m YamlValue,
     /// The entry of `volumes`. It is [`MISSING`] if there is none, as is usual for a claim template.
-    volume: &'m YamlValue,
+    pub(super) volume: &'m YamlValue,
     /// The claim or claim template, if the volume has one. It is [`MISSING`] if the claim is not visible in the workload's group.
-    claim: Option<&'m YamlValue>,
+    pub(super) claim: Option<&'m YamlValue>,
     /// Whether `claim` is an entry of `volumeClaimTemplates`.
-    is_claim_template: bool,
+    pub(super) is_claim_template: bool,
 }
 
 impl<'m> MountedVolume<'m> {
@@ -44,6 +44,7 @@ impl<'m> MountedVolume<'m> {
 
         let templates = workload.object.root.items("spec.volumeClaimTemplates");
         let template = templates.iter().find(|template| template.str("metadata.name") == name.as_str());
+        // A claim template takes precedence over a volume with the same name.
         let claim = if template.is_none() && volume.has("persistentVolumeClaim") {
             let object =
                 workload.group.get("PersistentVolumeClaim", volume.str("persistentVolumeClaim.claimName"));
@@ -78,6 +79,8 @@ impl<'m> MountedVolume<'m> {
     }
 
     /// Returns the JAAS files for Kafka servers in the volume's Secrets. No rule reads the other files of a Secret.
+    ///
+    /// Secrets that are not in the group, have a syntax error or may be patched are skipped.
     fn jaas_files(&self) -> Vec<VolumeFile> {
         let group = self.workload.group;
         let mut files = Vec::new();
@@ -177,114 +180,10 @@ impl<'m> MountedVolume<'m> {
         let is_writable_mount =
             |mount: &YamlValue| mount.str("name") == self.name.as_str() && !mount.is_true("readOnly");
         let containers = spec.items("initContainers").iter().chain(spec.items("containers"));
-        let mut others = containers.filter(|other| !std::ptr::eq(*other, container));
-        !others
-            .any(|other| other.items("volumeMounts").iter().any(is_writable_mount) && may_create_files(other))
-    }
-
-    /// Returns the volume as the pod with this `ordinal` sees it.
-    pub(super) fn into_pod_volume(self, ordinal: Option<u32>) -> PodVolume {
-        let class = self.claim.and_then(|claim| claim.lookup("spec.storageClassName").scalar());
-        let bound_host_volume = class.and_then(|class| self.only_host_path_volume(class.as_str()));
-        let host_path = bound_host_volume.unwrap_or(self.volume).lookup("hostPath");
-        // Without a type, the container runtime creates a missing folder.
-        let creates_host_folder = matches!(host_path.str("type"), "" | "DirectoryOrCreate");
-
-        let claim = if self.claim.is_some() && bound_host_volume.is_none() {
-            let is_provisioned_by_hand = class.is_some_and(|class| self.has_no_provisioner(class.as_str()));
-            Some(VolumeClaim { class: class.cloned(), is_provisioned_by_hand })
-        } else {
-            None
+        let may_write = |other: &YamlValue| {
+            other.items("volumeMounts").iter().any(is_writable_mount) && may_create_files(other)
         };
-
-        PodVolume {
-            backing: self.backing_storage(ordinal),
-            unknown_source: self.unknown_source(),
-            folder: self.canonical_string(self.mount.lookup("subPath")) + self.mount.str("subPathExpr"),
-            unknown_folder: self.hole_if_unknown(self.mount.lookup("subPath")),
-            has_sub_path: self.mount.has("subPath") || self.mount.has("subPathExpr"),
-            claim,
-            claim_object: self.claim_object_name(),
-            new_folder: if creates_host_folder { host_path.text("path") } else { None },
-            is_config: self.config_source().is_some(),
-            is_read_only: self.mount.is_true("readOnly"),
-            name: self.name,
-            target: self.target,
-        }
-    }
-
-    /// Returns where the pod with this `ordinal` stores the data of the volume.
-    fn backing_storage(&self, ordinal: Option<u32>) -> VolumeSource {
-        if self.claim.is_some() {
-            VolumeSource::Claim(self.qualified_claim_name(ordinal))
-        } else if self.volume.has("hostPath") {
-            VolumeSource::HostPath(self.canonical_string(self.volume.lookup("hostPath.path")))
-        } else if self.volume.has("emptyDir") || self.volume.has("ephemeral") {
-            VolumeSource::Pod
-        } else {
-            VolumeSource::Other
-        }
-    }
-
-    /// Returns the name of the claim, preceded by its namespace if that is known, as in `prod/data-kafka-0`.
-    fn qualified_claim_name(&self, ordinal: Option<u32>) -> String {
-        let WorkloadObject { group, object, .. } = self.workload;
-        let owner = fixed::object_identity(group, object);
-        let claim_name = if self.is_claim_template {
-            let pod_name = match ordinal {
-                Some(ordinal) => format!("{}-{ordinal}", owner.name),
-                None => fixed::first_pod_name(&owner, object),
-            };
-            format!("{}-{pod_name}", self.canonical_string(self.mount.lookup("name")))
-        } else {
-            self.canonical_string(self.volume.lookup("persistentVolumeClaim.claimName"))
-        };
-        path::child(owner.namespace.as_ref().map_or("", Text::as_str), &claim_name)
-    }
-
-    /// Returns `metadata.name` of the PersistentVolumeClaim that the volume refers to, even if its manifest is in another folder.
-    fn claim_object_name(&self) -> Option<Text> {
-        let name = self.volume.lookup("persistentVolumeClaim.claimName").scalar()?.as_str();
-        Some(self.workload.group.get_in_any_folder("PersistentVolumeClaim", name)?.name_text())
-    }
-
-    /// Returns `true` if the manifests define `storage_class` without a provisioner, so that its volumes are prepared by hand.
-    fn has_no_provisioner(&self, storage_class: &'m str) -> bool {
-        let definition = self.workload.group.context.unique_object("StorageClass", storage_class);
-        definition.is_some_and(|class| class.root.str("provisioner") == "kubernetes.io/no-provisioner")
-    }
-
-    /// Returns the `spec` of the only PersistentVolume of `storage_class`, if it is a `hostPath` that is not reserved for a claim.
-    fn only_host_path_volume(&self, storage_class: &str) -> Option<&'m YamlValue> {
-        let specs =
-            self.workload.group.objects_of_kind("PersistentVolume").map(|volume| volume.root.lookup("spec"));
-        let mut in_class = specs
-            .filter(|spec| spec.has("storageClassName") && spec.str("storageClassName") == storage_class);
-        let spec = in_class.next()?;
-
-        // With several volumes, or a reserved one, it is unknown which claim is bound to which.
-        if in_class.next().is_some() || !spec.has("hostPath") || spec.has("claimRef") {
-            return None;
-        }
-        Some(spec)
-    }
-
-    /// Returns a hole if a template fills in the claim name or the host path.
-    fn unknown_source(&self) -> Option<Text> {
-        let fields = ["persistentVolumeClaim.claimName", "hostPath.path"];
-        let field = fields.into_iter().find(|field| self.volume.has(field))?;
-        self.hole_if_unknown(self.volume.lookup(field))
-    }
-
-    /// Returns a hole at the location of `value` if any part of it is unknown, and `None` otherwise.
-    fn hole_if_unknown(&self, value: &YamlValue) -> Option<Text> {
-        let text = fixed::canonical_text(value, &self.name);
-        if text.known_str().is_some() { None } else { Some(text) }
-    }
-
-    /// Returns `value` as a string, which is a single hole if a template fills in any part of it.
-    fn canonical_string(&self, value: &YamlValue) -> String {
-        fixed::canonical_text(value, &self.name).as_str().to_owned()
+        !containers.filter(|other| !std::ptr::eq(*other, container)).any(may_write)
     }
 }
 

@@ -1,4 +1,4 @@
-//! An object that runs pods, and the checks that decide which of its containers has Kafka.
+//! An object that runs pods, the commands of its containers, and the checks that decide which of them has Kafka.
 
 use super::groups::ObjectGroup;
 use super::objects::KubernetesObject;
@@ -85,6 +85,7 @@ pub(super) fn image_build<'m>(group: &ObjectGroup<'m>, container: &YamlValue) ->
 fn looks_like_server(group: &ObjectGroup<'_>, container: &YamlValue) -> bool {
     let image = container.str("image");
     if container.items("env").iter().any(|variable| is_roles_variable(variable.str("name"))) {
+        // A known program such as a UI is not a server, whichever variables it gets.
         return neighbour::of_image(image).is_none();
     }
     if kafka_signs::is_server_chart_or_image(image) || command_starts_server(container) {

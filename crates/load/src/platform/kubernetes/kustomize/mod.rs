@@ -1,4 +1,6 @@
 //! Finds the overlays of Kustomize, Flux and Argo CD, and works out which manifests each of them includes.
+//!
+//! From that, it also derives which files are only patches, and which values of a base every overlay replaces.
 
 mod overlay;
 mod patch_scope;
@@ -37,6 +39,8 @@ impl KustomizeOverlays {
     }
 
     /// Adds `overlay`, and records it for every manifest that can be reached from the paths in `roots`.
+    ///
+    /// The folders of the kustomizations on the way become the `layers` of the overlay.
     fn add(&mut self, mut overlay: KustomizeOverlay, roots: Vec<String>, paths: &PathIndex<'_>) {
         let mut pending = roots;
         let mut visited = HashSet::default();

@@ -68,9 +68,11 @@ pub(crate) struct KustomizeOverlay {
     pub(super) layers: Vec<String>,
     /// The files that contain the overlay's patches, and that may look like manifests.
     pub(super) patch_files: HashSet<FileId>,
+    /// Whether the overlay has a change that cannot be narrowed down to named objects, such as a transformer.
     pub(super) may_change_any_container: bool,
     /// Whether a change mentions Kafka, or modifies an existing ConfigMap or Secret.
     may_change_kafka: bool,
+    /// What each patch, generator and entry of `replicas` applies to.
     targets: Vec<PatchTarget>,
 }
 
@@ -84,18 +86,16 @@ impl KustomizeOverlay {
     ) -> KustomizeOverlay {
         let mut overlay = KustomizeOverlay::read_without_components(reader, objects, kustomization, folder);
         let components = resolve_components(reader, objects, kustomization, folder);
+        // A component outside the input files may change anything.
         if components.has_unresolved {
             overlay.targets.push(PatchTarget::unknown());
             overlay.may_change_any_container = true;
         }
 
         for (folder, component) in components.resolved {
-            overlay.merge_component(KustomizeOverlay::read_without_components(
-                reader,
-                objects,
-                component,
-                Some(&folder),
-            ));
+            let component =
+                KustomizeOverlay::read_without_components(reader, objects, component, Some(&folder));
+            overlay.merge_component(component);
         }
         overlay
     }
@@ -111,6 +111,7 @@ impl KustomizeOverlay {
             if folder.is_some() { !HARMLESS_KEYS.contains(&key) } else { FLUX_CHANGE_KEYS.contains(&key) }
         };
         let changes = || kustomization.entries().iter().filter(|(key, _)| is_change(key.as_str()));
+        // Any other change, such as a patch, may alter a generated ConfigMap, so its data would be unknown.
         let only_generates = changes().all(|(key, _)| NON_PATCHING_KEYS.contains(&key.as_str()));
         let generators = if only_generates { kustomization.items("configMapGenerator") } else { &[] };
 
@@ -138,6 +139,8 @@ impl KustomizeOverlay {
     }
 
     /// Records what the generators, patches and transformers of `kustomization` apply to.
+    ///
+    /// Also records the patch files, and whether the patches may change Kafka or any container.
     fn add_targets(&mut self, reader: &Reader<'_>, objects: &KubernetesObjects, kustomization: &YamlValue) {
         // An entry of `replicas` applies to a workload of any kind.
         for (key, kind) in
@@ -170,6 +173,7 @@ impl KustomizeOverlay {
             self.targets.iter().any(|target| target.name.is_empty() && !target.leaves_nodes_unchanged);
     }
 
+    /// Adds the effects of `component` to this overlay. A component that sets a namespace is assumed to change any container.
     fn merge_component(&mut self, component: KustomizeOverlay) {
         self.targets.extend(component.targets);
         self.patch_files.extend(component.patch_files);
@@ -196,8 +200,8 @@ impl KustomizeOverlay {
     pub(crate) fn may_edit(&self, object: &KubernetesObject) -> bool {
         // A patch file may look like an operator's resource, but is never a complete one.
         let is_operator_resource = kinds::is_operator_resource(object) && !self.uses_as_patch(object);
-        self.targets_matching(object)
-            .any(|target| !(is_operator_resource && target.leaves_settings_unchanged))
+        let is_harmless = |target: &PatchTarget| is_operator_resource && target.leaves_settings_unchanged;
+        !self.targets_matching(object).all(is_harmless)
     }
 
     /// Returns `true` if a patch may set `key` in `object`, at any depth.

@@ -33,6 +33,8 @@ pub(super) fn leaves_settings_unchanged(patch: &YamlValue) -> bool {
 }
 
 /// Returns `true` if `patch` changes something, and all of its changes are below one of the `allowed` paths.
+///
+/// A path that names the domain of an operator is never allowed.
 fn changes_only(patch: &YamlValue, allowed: &[&str]) -> bool {
     let is_allowed = |path: &String| {
         // Labels and annotations such as `strimzi.io/node-pools` control the operators.
@@ -49,6 +51,7 @@ fn changed_paths(patch: &YamlValue) -> Vec<String> {
     if let YamlValue::List(operations, _) = patch {
         for operation in operations {
             add_leaf_paths(format!("{}/", operation.str("path")), operation.lookup("value"), &mut paths);
+            // `move` and `copy` also name a source path.
             paths.extend(operation.text("from").map(|from| format!("{from}/")));
         }
     } else {

@@ -68,6 +68,7 @@ pub(crate) fn patch_bodies(
     folder: &str,
     patch: &YamlValue,
 ) -> Vec<YamlValue> {
+    // An entry of `patchesStrategicMerge` is a plain string. In the other lists, it has a `path` or an inline `patch`.
     let Some(path_or_yaml) =
         [patch, patch.lookup("path"), patch.lookup("patch")].into_iter().find_map(YamlValue::scalar)
     else {
@@ -77,8 +78,8 @@ pub(crate) fn patch_bodies(
     let documents = match reader.sources.find(&path::join(folder, path_or_yaml.as_str())) {
         Some(file) => objects.documents_in(reader, file).into_iter().map(Cow::into_owned).collect(),
         None => {
-            let (content, may_have_directive) = (FileContent::utf8(path_or_yaml.as_str()), false);
-            YamlValue::documents(&yaml::parse(path_or_yaml.file(), &content, may_have_directive))
+            let (content, with_comments) = (FileContent::utf8(path_or_yaml.as_str()), false);
+            YamlValue::documents(&yaml::parse(path_or_yaml.file(), &content, with_comments))
         }
     };
     if documents.is_empty() { vec![YamlValue::Missing] } else { documents }

@@ -62,6 +62,7 @@ pub(super) fn read_objects(tree: &YamlTree, file_path: &str) -> Vec<KubernetesOb
 ///
 /// Any `{{ … }}` that is left is meant for another program, so only an object with a syntax error is treated as a template.
 pub(crate) fn read_rendered_objects(sources: &Sources, file: FileId) -> Vec<KubernetesObject> {
+    // The path is left empty, so that the output is never taken for a kustomization or a generator's fragment.
     let objects = read_objects(&parse_yaml(file, sources.file(file)), "").into_iter();
     objects.map(|object| KubernetesObject { is_template: object.has_syntax_error, ..object }).collect()
 }
@@ -127,6 +128,7 @@ fn unparsed_kinds(tree: &YamlTree, parsed: &[KubernetesObject]) -> Vec<Text> {
     let text = Text::literal(source, Span::new(tree.file(), 0..source.len()), ValueEncoding::default());
     let kind_lines = text.slice().split(b'\n').filter(|line| line.as_str().starts_with("kind:"));
     let kinds = kind_lines.filter_map(|line| Some(line.split_once(b':')?.1.trim().to_text()));
+    // The parsed objects are in the order of the file, so they can be searched by the offset of their kind.
     let is_parsed = |kind: &Text| {
         parsed.binary_search_by_key(&kind.span().start, |object| object.kind.place().start).is_ok()
     };

@@ -1,4 +1,6 @@
 //! The list of all Kubernetes objects: those written in manifests, and those that charts and overlays generate.
+//!
+//! Written objects can be looked up by their file, and by the ConfigMaps that link them.
 
 mod generated;
 mod manifest;
@@ -37,6 +39,8 @@ pub(crate) struct KubernetesObjects {
 
 impl KubernetesObjects {
     /// Parses the manifests and kustomizations among `candidates`, in parallel.
+    ///
+    /// Each file with objects is logged as unused until a later phase uses it, and its comments are added to the log.
     pub(super) fn decode(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> KubernetesObjects {
         let may_be_manifest = |(candidate, file): &&(Candidate, FileId)| {
             candidate.role == Role::Yaml
@@ -133,6 +137,7 @@ impl KubernetesObjects {
                 .flatten()
         };
 
+        // An object is listed under its own ConfigMaps, so the second step also yields the directly linked objects.
         let mut indices: BTreeSet<usize> = self.by_file.get(&file).cloned().unwrap_or_default().collect();
         let directly_linked = self
             .written_in(file)

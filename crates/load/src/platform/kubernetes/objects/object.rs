@@ -86,12 +86,19 @@ impl KubernetesObject {
 
     /// Returns the mapping with the `metadata` and `spec` of the object's pods, or `None` if the object is not a workload.
     pub(crate) fn pod_template(&self) -> Option<&YamlValue> {
+        // The template is nested more deeply in a CronJob, and a bare Pod is its own template.
         let candidates = [
             self.root.lookup("spec.template"),
             self.root.lookup("spec.jobTemplate.spec.template"),
             &self.root,
         ];
         candidates.into_iter().find(|pod| pod.has("spec.containers"))
+    }
+
+    /// Returns the init containers of a workload, followed by its other containers.
+    pub(crate) fn all_containers(&self) -> impl Iterator<Item = &YamlValue> {
+        let pod = self.pod_template().into_iter();
+        pod.flat_map(|pod| pod.items("spec.initContainers").iter().chain(pod.items("spec.containers")))
     }
 
     /// Returns the containers of a workload, without its init containers.

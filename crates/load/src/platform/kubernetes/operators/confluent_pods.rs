@@ -38,6 +38,8 @@ struct QuorumSetting {
 
 impl<'r, 'm> ConfluentPodSet<'r, 'm> {
     /// Reads the number of pods, and charges the budget for them. Brokers need their `controllers`, whose addresses add to the cost.
+    ///
+    /// If there are too many pods or the budget does not suffice, `builder` records a gap and the size is unknown.
     pub(super) fn within_budget(
         resource: &'r OperatorResource<'m>,
         controllers: Option<&ConfluentPodSet<'_, '_>>,
@@ -115,19 +117,21 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
     /// Returns the voters or the bootstrap servers that lead to this set of controllers.
     fn quorum_setting(&self) -> QuorumSetting {
         let is_dynamic = self.resource.spec.is_true("dynamicQuorumConfig.enabled");
+        // A dynamic quorum lists plain addresses, and a static one `ID@ADDRESS`.
         let entry = |id: &str, address: String| if is_dynamic { address } else { format!("{id}@{address}") };
-        let entries: Vec<String> = match self.resource.spec.items("controllerQuorumVoters") {
-            [] => (0..self.node_count())
-                .map(|ordinal| {
-                    entry(&self.node_id(ordinal), format!("{}:{CONTROLLER_PORT}", self.host(ordinal)))
-                })
-                .collect(),
+        let voters = self.resource.spec.items("controllerQuorumVoters");
+        let mut entries = Vec::new();
+        if voters.is_empty() {
+            for ordinal in 0..self.node_count() {
+                entries
+                    .push(entry(&self.node_id(ordinal), format!("{}:{CONTROLLER_PORT}", self.host(ordinal))));
+            }
+        } else {
             // Voters that the user lists have the addresses of load balancers.
-            voters => voters
-                .iter()
-                .map(|voter| entry(voter.str("nodeId"), voter.str("brokerEndpoint").into()))
-                .collect(),
-        };
+            for voter in voters {
+                entries.push(entry(voter.str("nodeId"), voter.str("brokerEndpoint").into()));
+            }
+        }
 
         let key = if is_dynamic { "controller.quorum.bootstrap.servers" } else { "controller.quorum.voters" };
         QuorumSetting { key, value: entries.join(",") }
@@ -160,7 +164,7 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
         }
     }
 
-    /// Returns the Kafka releases that the tag of the image stands for, or all releases if the tag does not tell.
+    /// Returns the Kafka releases that the tag of the image stands for, or all if the tag does not tell or is older than Kafka 3.0.
     fn release(&self) -> OperatorPodRelease {
         let OperatorResource { group, spec, .. } = self.resource;
         if let Some(reference) = spec.text("image.application") {
@@ -243,6 +247,7 @@ impl<'r, 'm> ConfluentPodSet<'r, 'm> {
             } else {
                 format!("{name}://{}:{port}", self.host(ordinal))
             });
+            // Every type of authentication apart from mutual TLS uses SASL.
             let has_sasl = !["", "mtls"].contains(&spec.str("authentication.type"));
             lists
                 .protocols

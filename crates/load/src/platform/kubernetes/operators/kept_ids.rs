@@ -55,7 +55,8 @@ impl KeptIds<'_> {
     /// `initial_ids` are those that the pool would get in a new cluster. None of them is added if a running node has an unknown id.
     pub(super) fn ids_of_pool(&self, pool: &str, initial_ids: Option<Vec<u32>>) -> Vec<Option<u32>> {
         let mut ids = self.by_pool.get(pool).cloned().unwrap_or_default();
-        if !ids.contains(&None) {
+        let are_running_ids_known = ids.iter().all(Option::is_some);
+        if are_running_ids_known {
             ids.extend(initial_ids.into_iter().flatten().filter(|id| !self.in_use.contains(id)).map(Some));
         }
         ids

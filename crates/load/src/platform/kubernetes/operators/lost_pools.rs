@@ -1,6 +1,7 @@
 //! Finds the node pools that a Strimzi cluster needs but never gets, because they lack its label or its kustomization omits them.
 
 use super::super::applied::without_kustomize::NonKustomizeAppliers;
+use super::super::kustomize::KustomizeOverlay;
 use super::super::substitution::is_literal;
 use super::resource::{OperatorResource, ResourcesByName};
 use super::strimzi_pools::ClusterPools;
@@ -79,22 +80,25 @@ pub(super) fn unlabelled_pools_by_cluster<'r, 'm>(
 fn lacks_label(pool: &OperatorResource<'_>) -> bool {
     let object = pool.object;
     let labels = object.root.lookup("metadata.labels");
+    // With `labels: ${LABELS}`, the whole mapping is a placeholder.
     if pool.cluster_label().scalar().is_some() || !is_literal(labels.as_str()) || !object.is_complete() {
         return false;
     }
 
-    let manifests = pool.group.context;
-    !manifests.overlays.including_files([object.file()]).iter().any(|overlay| overlay.may_add_cluster_label)
-        && !manifests.overlays.is_patch(object)
-        && !manifests.may_set_key(object, "labels")
-        && !manifests.scripts.has_kubectl_call(&["label"], object)
+    let context = pool.group.context;
+    let may_get_label =
+        context.overlays.including_object(object).iter().any(|overlay| overlay.may_add_cluster_label)
+            || context.may_set_key(object, "labels")
+            || context.scripts.has_kubectl_call(&["label"], object);
+    // A patch needs no label, because the pool that it changes may have one.
+    !may_get_label && !context.overlays.is_patch(object)
 }
 
 /// Returns `true` if a label with the name of `cluster`, as it is written, would make `pool` a part of that cluster.
 ///
 /// That is not so if a variable or Kustomize's `namePrefix` changes the name, or if the namespaces differ.
 fn label_would_attach(cluster: &OperatorResource<'_>, pool: &OperatorResource<'_>) -> bool {
-    let overlays = cluster.group.context.overlays.including_files([cluster.object.file()]);
+    let overlays = cluster.group.context.overlays.including_object(cluster.object);
     let namespaces = cluster.namespace.as_ref().zip(pool.namespace.as_ref());
     is_literal(cluster.name.as_str())
         && overlays.iter().all(|overlay| overlay.renaming_entry.is_none())
@@ -134,20 +138,32 @@ fn missing_kustomization_entry(
     }
 
     let cluster_file = sources.template_of(cluster.object.file());
-    let omission = overlays.including_files([cluster_file]).into_iter().find_map(|overlay| {
-        let folder = overlay.folder.as_deref()?;
-        // A remote resource may contain the pools.
-        if overlay.resources.iter().any(is_remote_resource) {
-            return None;
-        }
-        let is_cluster_entry =
-            |entry: &&Text| path::join(folder, entry.as_str()) == sources.name(cluster_file);
-        Some(OmittedPoolReason::NotInKustomization {
-            path: pool_path.strip_prefix(&path::child(folder, ""))?.to_owned(),
-            after: overlay.resources.iter().find(is_cluster_entry)?.clone(),
-        })
-    })?;
+    let cluster_overlays = overlays.including_files([cluster_file]);
+    let omission = cluster_overlays
+        .into_iter()
+        .find_map(|overlay| entry_to_add(overlay, sources.name(cluster_file), pool_path))?;
     if other_appliers.may_apply(pool_file) { None } else { Some(omission) }
+}
+
+/// Returns the entry that `overlay` needs for the file at `pool_path`, to be placed after its entry for `cluster_path`.
+///
+/// Returns `None` unless `overlay` is a kustomization that lists the cluster's file itself, and has the pool's file below its folder.
+fn entry_to_add(
+    overlay: &KustomizeOverlay,
+    cluster_path: &str,
+    pool_path: &str,
+) -> Option<OmittedPoolReason> {
+    let folder = overlay.folder.as_deref()?;
+    // A remote resource may contain the pools.
+    if overlay.resources.iter().any(is_remote_resource) {
+        return None;
+    }
+
+    let is_cluster_entry = |entry: &&Text| path::join(folder, entry.as_str()) == cluster_path;
+    Some(OmittedPoolReason::NotInKustomization {
+        path: pool_path.strip_prefix(&path::child(folder, ""))?.to_owned(),
+        after: overlay.resources.iter().find(is_cluster_entry)?.clone(),
+    })
 }
 
 fn is_remote_resource(entry: &Text) -> bool {

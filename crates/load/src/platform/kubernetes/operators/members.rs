@@ -135,7 +135,7 @@ impl<'m> OperatorNodeBuilder<'m> {
         first_node
     }
 
-    /// Adds the process of `pod` to the cluster's deployment.
+    /// Adds the process of `pod` to the cluster's deployment. A deployment without files also gets the file of `cluster`.
     fn add_process(&mut self, cluster: &OperatorResource<'_>, pod: &OperatorPod) -> Option<ProcessRef> {
         let deployment = self.model.deployments.get_mut(cluster.deployment)?;
         let process = ProcessRef { deployment: cluster.deployment, process: deployment.processes.len() };
@@ -147,6 +147,8 @@ impl<'m> OperatorNodeBuilder<'m> {
     }
 
     /// Returns an unused node name for a pod, since another file or namespace in the folder may have a pod of the same name.
+    ///
+    /// If the pod's name is taken, it is prefixed with the file's name, and if necessary also with a number.
     fn claim_unique_name(&mut self, cluster: &OperatorResource<'_>, pod_name: &str) -> String {
         let file = path::file_name(cluster.group.context.reader.sources.name(cluster.object.file()));
         let candidates = [

@@ -18,6 +18,7 @@ mod strimzi_listeners;
 mod strimzi_nodes;
 mod strimzi_pods;
 mod strimzi_pools;
+mod strimzi_versions;
 mod topics;
 
 use super::applied::without_kustomize::NonKustomizeAppliers;

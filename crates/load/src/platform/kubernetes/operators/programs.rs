@@ -75,6 +75,7 @@ impl Connection {
     }
 
     /// Adds the `entries` whose keys start with `prefix`, such as `producer.`, as settings for the clients in `scopes`.
+    /// An empty prefix accepts all entries.
     ///
     /// A producer's `bootstrap.servers` also replaces the address of the whole connection.
     fn with_settings(
@@ -133,14 +134,15 @@ fn connections<'r, 'm>(
         "KafkaMirrorMaker2" => {
             spec.items("mirrors").iter().flat_map(|mirror| mirror_connections(spec, mirror)).collect()
         }
-        "KafkaMirrorMaker" => vec![
-            Connection::new(spec.get("producer")).with_config(spec.lookup("producer.config"), "", PRODUCER),
-            Connection::mirror_source(spec.get("consumer")).with_config(
-                spec.lookup("consumer.config"),
+        "KafkaMirrorMaker" => {
+            let to_target = Connection::new(spec.get("producer")).with_config(
+                spec.lookup("producer.config"),
                 "",
-                CONSUMER,
-            ),
-        ],
+                PRODUCER,
+            );
+            let to_source = Connection::mirror_source(spec.get("consumer"));
+            vec![to_target, to_source.with_config(spec.lookup("consumer.config"), "", CONSUMER)]
+        }
         "KafkaBridge" => {
             let bridge = Connection::new(spec).with_config(spec.lookup("producer.config"), "", PRODUCER);
             vec![bridge.with_config(spec.lookup("consumer.config"), "", CONSUMER)]
@@ -212,6 +214,8 @@ fn mirror_connections(spec: &YamlValue, mirror: &YamlValue) -> [Connection; 2] {
 }
 
 /// Adds the client for one connection of `resource` to the model, and its process to the resource's deployment.
+///
+/// A deployment without files also gets the file of `resource`.
 fn add_client_and_process(
     resource: &OperatorResource<'_>,
     name: String,
@@ -226,6 +230,7 @@ fn add_client_and_process(
     let bootstrap = match connection.bootstrap_servers {
         Some((key, servers)) => vec![(key, placeholders_to_holes(&servers))],
         None if connection.discovers_cluster => Vec::new(),
+        // The resource names no brokers, so their address is unknown.
         None => vec![(Text::decoded("bootstrapServers", anchor), Text::hole(anchor))],
     };
     let mut client = Client::of_process(name, process_ref, (deployment, &process), bootstrap);

@@ -62,6 +62,7 @@ impl InstalledOperators {
         installed
     }
 
+    /// Records that a file installs `release` for `folder`. A second, different release makes the folder conflicting.
     fn record(&mut self, folder: &str, release: &Text) {
         let recorded = self
             .by_folder
@@ -150,7 +151,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reads_releases() {
+    fn reads_release_from_install_commands() {
         for (line, release) in [
             ("helm install strimzi strimzi/strimzi-kafka-operator --version 0.43.0 -n kafka", Some("0.43.0")),
             (

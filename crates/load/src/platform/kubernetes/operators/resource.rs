@@ -1,7 +1,7 @@
 //! The custom resources of operators: their metadata, their Kafka settings, and the references between them.
 
-use super::super::fixed;
 use super::super::groups::ObjectGroup;
+use super::super::identity::object_identity;
 use super::super::objects::KubernetesObject;
 use super::super::substitution;
 use crate::shared::prelude::*;
@@ -27,7 +27,7 @@ impl<'m> OperatorResource<'m> {
         object: &'m KubernetesObject,
     ) -> Option<OperatorResource<'m>> {
         let name = object.root.text("metadata.name")?;
-        let namespace = fixed::object_identity(group, object).namespace;
+        let namespace = object_identity(group, object).namespace;
         Some(OperatorResource {
             deployment,
             group,
@@ -70,6 +70,7 @@ pub(super) fn settings_in(mapping: &YamlValue) -> Vec<(Text, Text)> {
     let mut settings = Vec::new();
     for (key, value) in mapping.entries() {
         let received = match value.canonical_scalar() {
+            // Only a null scalar has no type.
             Some(_) if value.kind().is_none() => None,
             Some(text) => Some(substitution::with_holes(&text)),
             None => value.place().map(Text::hole),

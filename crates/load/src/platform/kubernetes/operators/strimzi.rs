@@ -2,8 +2,10 @@
 
 use std::sync::Arc;
 
+use super::super::canonical::canonical_text;
 use super::super::fixed;
 use super::super::groups::ObjectGroup;
+use super::super::identity::object_identity;
 use super::super::objects::KubernetesObject;
 use super::super::substitution;
 use super::kinds;
@@ -68,13 +70,10 @@ impl<'m> StrimziObject<'m> {
 
     /// Returns `true` if a kustomization or `kubectl annotate` may add annotations.
     fn may_get_annotations(&self) -> bool {
-        let manifests = self.group.context;
-        manifests
-            .overlays
-            .including_files([self.object.file()])
-            .iter()
-            .any(|overlay| overlay.adds_annotations)
-            || manifests.scripts.has_kubectl_call(&["annotate"], self.object)
+        let context = self.group.context;
+        let overlays = context.overlays.including_object(self.object);
+        overlays.iter().any(|overlay| overlay.adds_annotations)
+            || context.scripts.has_kubectl_call(&["annotate"], self.object)
     }
 
     /// Reads a `Kafka` resource. The caller fills in its `node`, `pools`, `owns_pools` and `details`; `clients` stays empty.
@@ -95,7 +94,7 @@ impl<'m> StrimziObject<'m> {
             metadata_version: kafka.text("metadataVersion"),
             folder: self.group.folder.to_owned(),
             namespace: self.namespace(),
-            object: fixed::object_identity(self.group, self.object),
+            object: object_identity(self.group, self.object),
             drains_brokers: rebalance_modes.iter().any(|entry| entry.str("mode") == "remove-brokers"),
             skips_scale_down_check: skip_scale_down_check.is_some_and(|value| value.as_str() == "true"),
             config: settings_in(kafka.lookup("config")),
@@ -144,14 +143,16 @@ impl<'m> StrimziObject<'m> {
         Some(self.pool_from_spec(self.root.lookup("spec.kafka"), name, cluster_name.clone(), roles))
     }
 
-    /// Reads the replicas and storage of a pool from `spec`, which is that of a `KafkaNodePool`, or `spec.kafka` of a `Kafka` resource.
+    /// Builds a pool with the replicas and storage in `spec`, which is that of a `KafkaNodePool`, or `spec.kafka` of a `Kafka` resource.
+    ///
+    /// The storage is unknown if a patch may set it. The size is unknown if the pool may be scaled, or its roles are empty or uncertain.
     fn pool_from_spec(&self, spec: &YamlValue, name: Text, cluster: Text, roles: Vec<Text>) -> NodePool {
         let may_patch_storage = self.group.context.may_set_key(self.object, "storage");
         NodePool {
             name,
             cluster,
             folder: self.group.folder.to_owned(),
-            object: fixed::object_identity(self.group, self.object),
+            object: object_identity(self.group, self.object),
             storage: if may_patch_storage { None } else { fixed::pool_storage(spec.lookup("storage")) },
             has_claims: spec.lookup("storage").scalars_containing("persistent-claim").next().is_some(),
             has_unknown_size: roles.is_empty() || self.has_uncertain_roles(spec) || self.may_be_scaled(),
@@ -165,16 +166,16 @@ impl<'m> StrimziObject<'m> {
 
     /// Returns `true` if the pool's `roles` have an unknown part, or a patch may set them.
     fn has_uncertain_roles(&self, spec: &YamlValue) -> bool {
-        fixed::canonical_text(spec.lookup("roles"), &self.object.kind).known_str().is_none()
+        canonical_text(spec.lookup("roles"), &self.object.kind).known_str().is_none()
             || self.group.context.may_set_key(self.object, "roles")
     }
 
     /// Returns `true` if a kustomization, a patch or `kubectl scale` may change the number of replicas.
     fn may_be_scaled(&self) -> bool {
-        let (manifests, object) = (self.group.context, self.object);
-        manifests.overlays.including_files([object.file()]).iter().any(|overlay| overlay.may_scale(object))
-            || manifests.may_set_key(object, "replicas")
-            || manifests.scripts.has_kubectl_call(&["scale"], object)
+        let (context, object) = (self.group.context, self.object);
+        context.overlays.including_object(object).iter().any(|overlay| overlay.may_scale(object))
+            || context.may_set_key(object, "replicas")
+            || context.scripts.has_kubectl_call(&["scale"], object)
     }
 
     /// Reads a `KafkaTopic` or `KafkaUser` resource. Returns `None` if it has no name or no cluster label.
@@ -211,6 +212,7 @@ impl<'m> StrimziObject<'m> {
         }
     }
 
+    /// Reads a `KafkaConnector` resource. Returns `None` if it has no name or no cluster label.
     fn read_connector(&self) -> Option<StrimziConnector> {
         Some(StrimziConnector {
             name: self.root.text("metadata.name")?,

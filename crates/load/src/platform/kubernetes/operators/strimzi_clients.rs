@@ -82,9 +82,11 @@ fn parse_client(key: &str, text: &Text, suffix_start: usize) -> Option<StrimziCl
     let after_port = from_port.trim_start_matches(|c: char| c.is_ascii_digit());
     let port = from_port.strip_suffix(after_port)?.parse().ok()?;
 
-    // In `${ENV}-kafka-bootstrap` and `$(ENV)-kafka-bootstrap`, the name of the cluster is unknown.
     let line_prefix = before_suffix.get(..start)?.rsplit('\n').next()?;
-    if line_prefix.contains('#') || line_prefix.ends_with(['}', ')']) {
+    let is_in_comment = line_prefix.contains('#');
+    // In `${ENV}-kafka-bootstrap` and `$(ENV)-kafka-bootstrap`, the name of the cluster is unknown.
+    let starts_with_variable = line_prefix.ends_with(['}', ')']);
+    if is_in_comment || starts_with_variable {
         return None;
     }
 

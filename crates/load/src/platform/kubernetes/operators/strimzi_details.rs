@@ -1,4 +1,5 @@
-//! Reads the details of a Strimzi cluster that only some rules need: the hosts of its listeners, and missing fields of its storage.
+//! Reads the details of a Strimzi cluster that only some rules need: the hosts of its listeners, whether it enables node pools,
+//! and missing fields of its storage.
 
 use super::resource::OperatorResource;
 use super::strimzi_pools::{ClusterPool, ClusterPools};

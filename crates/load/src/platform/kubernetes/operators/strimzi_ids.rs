@@ -18,6 +18,7 @@ const MAX_IDS_TO_REMOVE: usize = 10_000;
 /// in which the pools were created and scaled, unless no other pool competes for them.
 pub(super) fn initial_ids(pools: &ClusterPools<'_, '_>) -> Vec<Option<Vec<u32>>> {
     let preferences: Vec<Option<Vec<u32>>> = pools.all.iter().map(preferred_ids).collect();
+    // A pool with unknown ids may compete for any id of the others.
     if pools.is_ambiguous || preferences.contains(&None) {
         return vec![None; preferences.len()];
     }

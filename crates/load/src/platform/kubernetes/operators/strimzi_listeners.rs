@@ -64,6 +64,7 @@ impl StrimziNodeListeners<'_> {
         }
     }
 
+    /// Adds the replication listener with its certificates, and makes it the inter-broker listener.
     fn add_replication(&self, lists: &mut PodListenerLists, settings: &mut PodSettings) {
         lists.opened.push(format!("{REPLICATION_LISTENER}://0.0.0.0:{REPLICATION_PORT}"));
         lists.advertised.push(format!("{REPLICATION_LISTENER}://{}:{REPLICATION_PORT}", self.host));
@@ -110,8 +111,11 @@ impl StrimziNodeListeners<'_> {
 
 /// Returns `true` if an entry of `spec.kafka.listeners` authenticates clients with SASL.
 fn has_sasl(listener: &YamlValue) -> bool {
-    !["", "tls", "custom"].contains(&listener.str("authentication.type"))
-        || listener.is_true("authentication.sasl")
+    match listener.str("authentication.type") {
+        // These types do not imply SASL, but `custom` can enable it with `sasl: true`.
+        "" | "tls" | "custom" => listener.is_true("authentication.sasl"),
+        _ => true,
+    }
 }
 
 /// Adds the TLS and authentication settings for an entry of `spec.kafka.listeners`, which Kafka knows as `name`.
@@ -130,6 +134,7 @@ fn add_security_settings(name: &str, listener: &YamlValue, settings: &mut PodSet
     } else if has_sasl(listener) {
         settings.set_unknown(listener_key(name, "sasl.enabled.mechanisms"));
     } else if authentication == "custom" {
+        // Custom authentication without SASL may ask for client certificates.
         settings.set_unknown(listener_key(name, "ssl.client.auth"));
     }
 }

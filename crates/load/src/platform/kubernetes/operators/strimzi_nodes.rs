@@ -87,6 +87,7 @@ fn record_cluster(kafka: &OperatorResource<'_>, cluster: StrimziCluster, model: 
 
 /// Returns `true` if a `Kafka` resource is not itself a patch, does not use ZooKeeper, and no patch may change that or its release.
 fn patches_keep_version_and_mode(OperatorResource { group, object, .. }: &OperatorResource<'_>) -> bool {
+    // A `$patch` directive may replace or delete a whole section.
     let may_change =
         ["version", "image", "zookeeper", "$patch"].iter().any(|key| group.context.may_set_key(object, key));
     !may_change && !group.context.overlays.is_patch(object) && !object.root.has("spec.zookeeper")

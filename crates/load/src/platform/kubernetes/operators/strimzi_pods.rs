@@ -11,10 +11,9 @@ use super::strimzi_listeners::{
     CONTROL_PLANE_LISTENER, CONTROL_PLANE_PORT, REPLICATION_LISTENER, StrimziNodeListeners,
 };
 use super::strimzi_pools::{ClusterPool, ClusterPools};
+use super::strimzi_versions::possible_releases;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
-use kraftlint_knowledge::kafka::newer::NewerRelease;
-use kraftlint_knowledge::strimzi::StrimziRelease;
 use kraftlint_model::{NodePool, PoolVolume, StrimziCluster};
 use kraftlint_reading::text::HOLE;
 
@@ -93,6 +92,8 @@ impl<'c> StrimziPodFactory<'c> {
     }
 
     /// Returns a pod with the facts that hold for the whole cluster, and with `spec.kafka.config` added to `settings`.
+    ///
+    /// Keys that Strimzi drops from `config` are left out.
     fn base_pod(&self, mut settings: PodSettings) -> OperatorPod {
         let cluster = self.cluster;
         let versions = self.resource.configured_kafka_version().unwrap_or(self.release.versions);
@@ -135,6 +136,7 @@ impl<'c> StrimziPodFactory<'c> {
         InputGap::new(self.cluster.name.span(), GapCause::Elsewhere, reason)
     }
 
+    /// Returns the pod of `node`. `voters` is the value for `controller.quorum.voters`.
     fn pod(&self, node: &PoolNode<'_>, voters: &str) -> OperatorPod {
         let pool = node.pool;
         // A pool inherits the resources and JVM options of its cluster, unless it has its own.
@@ -297,36 +299,4 @@ fn add_log_dirs(node: &PoolNode<'_>, settings: &mut PodSettings) {
         format!("/var/lib/kafka/data{suffix}/kafka-log{}", node.id)
     };
     settings.set("log.dirs", Vec::from_iter(storage.volumes.iter().map(directory)).join(","));
-}
-
-/// Returns the Kafka releases that `cluster` may run: its `version`, or else the operator's default, or else all that its API allows.
-fn possible_releases(cluster: &StrimziCluster) -> OperatorPodRelease {
-    let versions = match &cluster.version {
-        Some(version) => Some(parse_version(version.as_str())),
-        None => operator_default_version(cluster),
-    };
-    if let Some(versions) = versions
-        && !versions.is_empty()
-    {
-        return OperatorPodRelease { versions, named_by: cluster.version.clone() };
-    }
-
-    // The operators that serve the API `v1` only run Kafka 4.0 or later.
-    let is_v1 = cluster.api_version.as_ref().is_some_and(|api| api.as_str() == "v1");
-    let versions = if is_v1 { VersionSet::since((4, 0, 0)) } else { VersionSet::all() };
-    OperatorPodRelease { versions, named_by: None }
-}
-
-/// Returns the newest Kafka release of the installed operator, unless a template or a patch may choose another.
-fn operator_default_version(cluster: &StrimziCluster) -> Option<VersionSet> {
-    if !cluster.is_applied_as_written {
-        return None;
-    }
-    let operator = StrimziRelease::named(cluster.operator_version.as_ref()?.as_str())?;
-    Some(VersionSet::parse(operator.kafka_releases().last()?))
-}
-
-/// Returns the releases that `spec.kafka.version` stands for. A release that is too new to be known is treated as a known one.
-fn parse_version(version: &str) -> VersionSet {
-    NewerRelease::parse(version).map_or_else(|| VersionSet::parse(version), |newer| newer.judged_as.into())
 }

@@ -51,12 +51,15 @@ pub(super) fn assign_pools<'r, 'm>(
 }
 
 /// Sorts `pools` by name, and of several with the same name keeps the one nearest to `cluster`.
+///
+/// The pools are marked as ambiguous if any is dropped.
 fn keep_nearest_of_each_name(pools: &mut ClusterPools<'_, '_>, cluster: &OperatorResource<'_>) {
     let original_count = pools.all.len();
     pools.all.order_by_key(|entry| {
         let resource = entry.resource;
         let is_in_other_file = resource.object.file() != cluster.object.file();
         let shared_path_length = path::common_folder(resource.group.folder, cluster.group.folder).len();
+        // The nearest is in the same file, or else shares the longest path with the cluster, or else has the shortest path.
         (resource.name.as_str(), is_in_other_file, Reverse(shared_path_length), resource.group.folder.len())
     });
     pools.all.dedup_by_key(|entry| entry.resource.name.as_str());

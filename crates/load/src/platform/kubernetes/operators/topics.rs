@@ -1,6 +1,6 @@
 //! Adds the `KafkaTopic` resources of Strimzi and Confluent for Kubernetes to the model.
 
-use super::super::fixed;
+use super::super::canonical::canonical_text;
 use super::resource::{OperatorResource, settings_in};
 use crate::shared::prelude::*;
 use kraftlint_model::{ObjectName, Operator, Topic, TopicResource};
@@ -53,7 +53,7 @@ fn read_topic(resource: &OperatorResource<'_>, operator: Operator, owner: Option
         Operator::Confluent => true,
     };
 
-    let object_name = fixed::canonical_text(resource.object.root.lookup("metadata.name"), &resource.name);
+    let object_name = canonical_text(resource.object.root.lookup("metadata.name"), &resource.name);
     TopicResource {
         operator,
         object: ObjectName { name: object_name, namespace: resource.namespace.clone() },

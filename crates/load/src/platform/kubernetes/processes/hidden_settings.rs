@@ -1,4 +1,6 @@
 //! Decides whether a container may run with other settings than its manifest shows, because of a script, a mount or a patch.
+//!
+//! If so, the reason is described as a gap, and the variables that may be reassigned become holes.
 
 use crate::platform::kubernetes::objects::KubernetesObject;
 use crate::platform::kubernetes::workload::WorkloadObject;
@@ -15,7 +17,10 @@ pub(super) fn may_exist(workload: &WorkloadObject<'_>, process: &Process, is_kaf
     // For programs other than Kafka, every patch is assumed to matter, because it may change one of their ConfigMaps.
     let mut overlays = workload.group.patching_overlays();
     let may_be_patched = overlays.any(|overlay| !is_kafka || overlay.may_change_node(process.name.as_str()));
-    !workload.object.is_complete() || may_be_patched || (is_kafka && !is_startup_fully_visible(process))
+    if !workload.object.is_complete() || may_be_patched {
+        return true;
+    }
+    is_kafka && !is_startup_fully_visible(process)
 }
 
 /// Returns the gap that explains why the variables of `container` are incomplete, or `None` if it has no `image` to point to.
@@ -24,6 +29,7 @@ pub(super) fn environment_gap(
     container: &YamlValue,
     has_hidden_settings: bool,
 ) -> Option<InputGap> {
+    // A template need not be valid YAML before it is rendered, so its syntax errors are not named as the cause.
     let (cause, reason) = if workload.has_syntax_error && !workload.is_template {
         (GapCause::PartialFile, "its file is not valid YAML")
     } else if !has_hidden_settings && container.has("envFrom") {

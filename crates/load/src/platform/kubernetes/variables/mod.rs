@@ -1,7 +1,8 @@
-//! Builds the environment of a container from `envFrom` and `env`, as the kubelet does, and finds the variables that identify its pod.
+//! Builds the environment of a container from `envFrom` and `env`, as the kubelet does.
 //!
 //! Source: `makeEnvironmentVariables` in Kubernetes' `pkg/kubelet/kubelet_pods.go`.
 
+pub(super) mod pod_identity;
 pub(super) mod sources;
 pub(super) mod unexpanded;
 
@@ -34,8 +35,7 @@ pub(super) fn read_environment<'m>(
             continue;
         };
         for (key, value) in data {
-            // Kubernetes does not expand `$(NAME)` in a value from a ConfigMap or Secret.
-            builder.set(prefixed_name(entry, key), &replace_references_with_holes(&value, "$(", ")"));
+            builder.set(prefixed_name(entry, key), &hide_references(&value));
         }
     }
 
@@ -44,20 +44,30 @@ pub(super) fn read_environment<'m>(
         if substitution::has_placeholder(name.as_str()) {
             is_complete = false;
         }
-        let value = entry
-            .text("value")
-            .or_else(|| downward_api_value(workload, instance, entry))
-            .or_else(|| {
-                sources::printable_value(group, entry)
-                    .map(|value| replace_references_with_holes(&value, "$(", ")"))
-            })
-            .unwrap_or_else(|| Text::hole(place));
+        let value = env_entry_value(workload, instance, entry).unwrap_or_else(|| Text::hole(place));
         builder.set(name, &value);
     }
 
     let mut variables: Vec<Variable> = builder.slots.into_iter().flatten().collect();
     hide_placeholders(workload, &mut variables);
     PodEnvironment { variables, is_complete }
+}
+
+/// Returns the value of an entry of `env`, which is inline or comes from a field of the pod, a ConfigMap or a Secret.
+fn env_entry_value<'m>(
+    workload: &WorkloadObject<'m>,
+    instance: &Instance,
+    entry: &'m YamlValue,
+) -> Option<Text> {
+    if let Some(value) = entry.text("value").or_else(|| downward_api_value(workload, instance, entry)) {
+        return Some(value);
+    }
+    sources::printable_value(workload.group, entry).map(|value| hide_references(&value))
+}
+
+/// Replaces each `$(NAME)` in a value from a ConfigMap or Secret with a hole, because Kubernetes does not expand it there.
+fn hide_references(value: &Text) -> Text {
+    replace_references_with_holes(value, "$(", ")")
 }
 
 /// The variables of one container in a pod.
@@ -72,7 +82,9 @@ impl PodEnvironment {
         self.variables.iter().find(|variable| variable.name.as_str() == name)
     }
 
-    /// Replaces each `$(NAME)` in a word of `command` or `args` with the value of the variable, or with a hole if that is unknown.
+    /// Replaces each `$(NAME)` in a word of `command` or `args` with the variable's value, or with a hole if that is unknown or secret.
+    ///
+    /// A reference to an undefined name is kept, unless an unread source or Kubernetes itself may define the name.
     pub(super) fn expand_references(&self, word: &Text) -> Text {
         // The lookup returns `None` to keep a reference as written, and `Some(None)` for a hole.
         variable_references::expand_pod_command_word(word, |name| {
@@ -99,6 +111,8 @@ struct EnvironmentBuilder {
 
 impl EnvironmentBuilder {
     /// Defines a variable, and expands the references to earlier variables in its value.
+    ///
+    /// A reference is not resolved if the name of either variable suggests a secret. Template tags become holes.
     fn set(&mut self, name: Text, value: &Text) {
         let earlier_value = |referenced: &str| {
             let variable = self.slots.get(*self.slot_by_name.get(referenced)?)?.as_ref()?;
@@ -181,24 +195,4 @@ fn downward_api_value(workload: &WorkloadObject<'_>, instance: &Instance, entry:
         _ => return None,
     };
     is_literal(&value).then(|| Text::decoded(value, field_path.span()))
-}
-
-/// Returns the locations of the variables that hold the pod's uid or IP address. Their values are unknown, but differ in each pod.
-pub(super) fn per_pod_variables(container: &YamlValue) -> Vec<Span> {
-    let differs_per_pod = |entry: &&YamlValue| {
-        matches!(entry.str("valueFrom.fieldRef.fieldPath"), "metadata.uid" | "status.podIP")
-    };
-    container.items("env").iter().filter(differs_per_pod).filter_map(YamlValue::place).collect()
-}
-
-/// Returns the names of the variables that hold the pod's name: `HOSTNAME` unless it is overridden, and those from `metadata.name`.
-pub(super) fn pod_name_variables(container: &YamlValue) -> Vec<String> {
-    let mut names = vec!["HOSTNAME".to_owned()];
-    for entry in container.items("env") {
-        names.retain(|name| name != entry.str("name"));
-        if entry.str("valueFrom.fieldRef.fieldPath") == "metadata.name" {
-            names.push(entry.str("name").to_owned());
-        }
-    }
-    names
 }

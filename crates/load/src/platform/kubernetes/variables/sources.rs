@@ -1,4 +1,4 @@
-//! Looks up the ConfigMaps and Secrets that a container takes its variables from.
+//! Looks up the ConfigMaps and Secrets that a container takes its variables from, and finds the required keys that they lack.
 //!
 //! `kraftlint show` prints the values of variables, so most values in a Secret are treated as unknown. Server addresses are the exception.
 

@@ -77,6 +77,7 @@ impl<'a> DefinedVariables<'a> {
             entries.filter(|entry| substitution::is_first_placeholder(entry.str("name"), entry.str("value")));
         DefinedVariables {
             names,
+            // In reverse order, the first definition of a name overwrites the later ones.
             first_definitions: names.iter().rev().map(|name| (name.as_str(), name.span())).collect(),
             externally_filled: self_referring.map(|entry| entry.str("name")).collect(),
             is_complete: !container.has("envFrom")
@@ -123,6 +124,7 @@ impl<'a> DefinedVariables<'a> {
         let mut references = Vec::new();
         let mut reported_names = HashSet::default();
         for (start, _) in text.match_indices('$') {
+            // `$(` and `${` have the same length. Which of them opens the reference is checked below.
             let Some(after_opener) = text.get(start + "$(".len()..) else { continue };
             let name = after_opener.split([')', '}', '$']).next().unwrap_or(after_opener);
             if name.is_empty() {
@@ -158,7 +160,7 @@ fn hostname_ordinal_reference(value: &Text) -> Option<Reference> {
 
 /// Returns, for each value that `container` takes from a ConfigMap, the first `$(NAME)` that names a variable or a key of a source.
 ///
-/// Kubernetes expands nothing in such values.
+/// Kubernetes expands nothing in such values. Variables that `env` overrides, or that the container's command mentions, are skipped.
 fn find_in_config_maps<'m>(group: &ObjectGroup<'m>, container: &'m YamlValue) -> Vec<Reference> {
     // An overlay may replace the references or the ConfigMaps.
     if !group.overlays.is_empty() {
