@@ -14,7 +14,8 @@ use kraftlint_model::{Cluster, ResolvedHost};
 /// The position is `None` if several clusters have one.
 type ClustersByVoter<'m> = HashMap<(&'m str, Cow<'m, str>, u16), Option<usize>>;
 
-/// Adds each of the `files`, which are in no cluster yet, to the cluster of the container that was selected for it. Returns the others.
+/// Adds each of the `files`, which are in no cluster yet, to the nodes and the evidence of the cluster whose container was selected
+/// as its peer. Returns the files whose container is in no cluster.
 pub(super) fn add_to_containers(
     clusters: &mut [Cluster],
     model: &Model,
@@ -43,7 +44,8 @@ pub(super) fn add_to_containers(
     left_over
 }
 
-/// Moves brokers that have found no controller to the nearest containers that they list. Returns those for which that is a guess.
+/// Merges each cluster that only has brokers in property files into the nearest cluster of containers that they list as voters.
+/// Adds evidence there, removes the emptied clusters, and returns the brokers for which the move is a guess.
 pub(super) fn join_brokers(clusters: &mut Vec<Cluster>, model: &Model) -> Vec<NodeRef> {
     if !clusters.iter().any(|cluster| has_only_broker_files(model, cluster)) {
         return Vec::new();
@@ -75,6 +77,7 @@ fn has_only_broker_files(model: &Model, cluster: &Cluster) -> bool {
     !cluster.nodes.is_empty() && members(model, cluster).all(is_broker_file)
 }
 
+/// Indexes the clusters by the voter address of each controller in a container outside Kubernetes, in its folder and all above it.
 fn index_controllers<'m>(clusters: &[Cluster], model: &'m Model) -> ClustersByVoter<'m> {
     let mut by_voter = ClustersByVoter::default();
     for (position, cluster) in clusters.iter().enumerate() {
@@ -84,7 +87,10 @@ fn index_controllers<'m>(clusters: &[Cluster], model: &'m Model) -> ClustersByVo
             for folder in path::upwards(&node.folder) {
                 let owner =
                     by_voter.entry((folder, voter.host.clone(), voter.port)).or_insert(Some(position));
-                *owner = owner.filter(|owner| *owner == position);
+                // A voter that two clusters below one folder have identifies neither.
+                if *owner != Some(position) {
+                    *owner = None;
+                }
             }
         }
     }

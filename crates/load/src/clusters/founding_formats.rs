@@ -16,10 +16,12 @@ pub(super) fn find<'s>(model: &Model, sources: &Sources, scripts: &'s [LocatedSc
     let mut formats_by_node = FormatsByNode::default();
     for LocatedScript { folder, script } in scripts {
         for format in &script.formats {
-            let (Some(config), Some(_), None) = (&format.config, &format.initial_controllers, &format.host)
-            else {
+            let Some(config) = &format.config else { continue };
+            let runs_elsewhere = format.host.is_some();
+            if format.initial_controllers.is_none() || runs_elsewhere {
                 continue;
-            };
+            }
+
             let names = [config.as_str(), path::file_name(config.as_str())];
             if let Some(node) = names.iter().find_map(|name| by_file.get(path::join(folder, name).as_str())) {
                 formats_by_node.entry(*node).or_default().push(format);

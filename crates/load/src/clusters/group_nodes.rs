@@ -37,7 +37,7 @@ pub(crate) struct GuessedMembers {
     pub(crate) by_voter: Vec<Vec<NodeRef>>,
 }
 
-/// Groups the nodes of `model` into clusters.
+/// Groups the nodes of `model` into clusters with unique names, ordered by their first nodes. Also returns the guessed members.
 pub(crate) fn group(
     model: &Model,
     sources: &Sources,
@@ -63,16 +63,8 @@ pub(crate) fn group(
 
     let views = quorum_view::views(model, &founding_formats::find(model, sources, scripts));
     let quorums = QuorumViews { nodes: &model.nodes, views: &views, sources };
-    let mut grouper = NodeGrouper::new(quorums);
-    let mut guesses = GuessedMembers::default();
-    for nodes in separate_sets::split(model, ungrouped, sources, options, selected) {
-        let mut in_set = grouper.group(&nodes);
-        copied_list::separate(&mut in_set, model);
-        guesses.by_voter.extend(strays::join_strays(&mut in_set, model, sources));
-        guesses.side_by_side.extend(side_by_side::join(&mut in_set, model, sources));
-        guesses.side_by_side.extend(beside_containers::join_brokers(&mut in_set, model));
-        clusters.extend(in_set);
-    }
+    let sets = separate_sets::split(model, ungrouped, sources, options, selected);
+    let guesses = group_sets(sets, model, quorums, &mut clusters);
 
     let is_complete = |cluster: &Cluster| quorums.have_all_voters(&cluster.nodes.iter().copied().collect());
     for cluster in &mut clusters {
@@ -95,6 +87,26 @@ pub(crate) fn group(
     clusters.order_by_key(|cluster| cluster.nodes.first().copied());
     make_names_unique(&mut clusters);
     (clusters.into(), guesses)
+}
+
+/// Groups the nodes of each of the `sets`, and appends the resulting clusters to `clusters`. Returns the nodes that joined by a guess.
+fn group_sets(
+    sets: impl Iterator<Item = Vec<NodeRef>>,
+    model: &Model,
+    quorums: QuorumViews<'_>,
+    clusters: &mut Vec<Cluster>,
+) -> GuessedMembers {
+    let mut grouper = NodeGrouper::new(quorums);
+    let mut guesses = GuessedMembers::default();
+    for nodes in sets {
+        let mut in_set = grouper.group(&nodes);
+        copied_list::separate(&mut in_set, model);
+        guesses.by_voter.extend(strays::join_strays(&mut in_set, model, quorums.sources));
+        guesses.side_by_side.extend(side_by_side::join(&mut in_set, model, quorums.sources));
+        guesses.side_by_side.extend(beside_containers::join_brokers(&mut in_set, model));
+        clusters.extend(in_set);
+    }
+    guesses
 }
 
 /// Removes from `ungrouped` and returns the nodes outside containers whose file `is_wanted`.
@@ -177,7 +189,7 @@ fn by_stage(model: &Model, nodes: Vec<NodeRef>) -> impl Iterator<Item = (&str, V
     stages.into_iter()
 }
 
-/// Records why a node is in the cluster even though its file looks unused.
+/// Adds to the evidence of an undeclared cluster why a node is in it even though its file looks unused.
 fn add_reasons(cluster: &mut Cluster, model: &Model, selected: &ServerFileSelection) {
     if cluster.is_declared {
         return;

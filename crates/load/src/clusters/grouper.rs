@@ -4,26 +4,16 @@
 
 use std::collections::BTreeSet;
 
-use super::members::{
-    CompleteClusterIndex, CopiedNodes, DuplicateIndex, OfferedTokens, PartialCluster, QuorumViews,
-};
-use super::quorum_view::{MatchToken, QuorumEntry};
+use super::complete_clusters::CompleteClusterIndex;
+use super::components::{Links, components};
+use super::duplicates::{CopiedNodes, DuplicateIndex};
+use super::members::{OfferedTokens, PartialCluster, QuorumViews};
 use super::scopes::{GroupingScope, GroupingScopes};
 use crate::shared::prelude::*;
 use kraftlint_model::{Cluster, Table};
-use kraftlint_reading::sort::DisjointSets;
 
 /// The evidence for a node that is a cluster by itself.
 pub(super) const ALONE_EVIDENCE: &str = "no other node uses the same controllers";
-
-/// Which of the things that nodes have in common connect them.
-#[derive(Clone, Copy)]
-enum Links {
-    /// Shared addresses and lists, and references to each other.
-    Strong,
-    /// Also the same voter ids in nearby nodes.
-    StrongAndWeak,
-}
 
 /// Whether a group is treated as a complete cluster.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -109,7 +99,9 @@ impl<'m> NodeGrouper<'m> {
         self.closed.contains(&self.root(node))
     }
 
-    /// Makes `nodes` one group, and records the evidence and whether the group is complete.
+    /// Makes `nodes` one group in place of their previous groups, and counts that as a change.
+    ///
+    /// Records the `evidence`, whether the group is closed, and whether it has a broker.
     fn set_group(&mut self, nodes: BTreeSet<NodeRef>, evidence: String, state: GroupState) {
         let Some(root) = nodes.first().copied() else { return };
         self.changes += 1;
@@ -221,7 +213,7 @@ impl<'m> NodeGrouper<'m> {
         }
     }
 
-    /// Merges the groups in `component` into the first one, as far as they fit.
+    /// Merges each group in `component` that [`GroupMerger::accepts`] into the first one. The others stay separate, with new evidence.
     fn merge_open_groups(&mut self, component: &BTreeSet<NodeRef>, scope: &GroupingScope<'_>) {
         let mut roots = HashSet::default();
         let one_node_per_group = component.iter().filter(|node| roots.insert(self.root(**node)));
@@ -256,49 +248,6 @@ fn partial_match_evidence(scope: &GroupingScope<'_>) -> String {
     format!("these nodes in {scope} have voters in common, although not every voter matches a node")
 }
 
-/// Returns the connected components of `nodes`.
-fn components(quorums: QuorumViews<'_>, nodes: &[NodeRef], links: Links) -> Vec<BTreeSet<NodeRef>> {
-    if let [only] = nodes {
-        return vec![BTreeSet::from([*only])];
-    }
-    let views = || nodes.iter().enumerate().filter_map(|(i, node)| Some((i, quorums.views.get(*node)?)));
-    let mut sets = DisjointSets::new(nodes.len());
-    let mut first_with_key: HashMap<u32, usize> = HashMap::default();
-    // Each token that nodes refer to, and the first node that offers it.
-    let mut referenced: HashMap<MatchToken, Option<usize>> = HashMap::default();
-
-    // Connect the nodes that share a key.
-    for (i, view) in views() {
-        let weak_keys = match links {
-            Links::Strong => &[][..],
-            Links::StrongAndWeak => view.weak_keys.as_slice(),
-        };
-        for key in view.keys.iter().chain(weak_keys) {
-            sets.join(i, *first_with_key.entry(*key).or_insert(i));
-        }
-        referenced
-            .extend(view.entries.iter().flat_map(QuorumEntry::joining_tokens).map(|token| (token, None)));
-    }
-    // Connect the nodes that offer the same referenced token.
-    for (i, view) in views() {
-        for token in &view.offered_tokens {
-            if let Some(first) = referenced.get_mut(token) {
-                sets.join(i, *first.get_or_insert(i));
-            }
-        }
-    }
-    // Connect each node with the nodes that it refers to.
-    for (i, view) in views() {
-        for token in view.entries.iter().flat_map(QuorumEntry::joining_tokens) {
-            if let Some(Some(first)) = referenced.get(&token) {
-                sets.join(i, *first);
-            }
-        }
-    }
-    let sets = sets.sets().into_iter();
-    sets.map(|set| set.into_iter().filter_map(|i| nodes.get(i).copied()).collect()).collect()
-}
-
 /// Merges the open groups of one component, one after the other.
 struct GroupMerger<'a> {
     quorums: QuorumViews<'a>,
@@ -327,6 +276,7 @@ impl GroupMerger<'_> {
         if !repeats_id {
             return true;
         }
+        // Among single nodes, a repeated id is treated as a mistake, unless the node is a member in another configuration.
         if self.has_only_single_nodes && !group.iter().any(|node| self.is_variant_of_member(*node)) {
             return true;
         }

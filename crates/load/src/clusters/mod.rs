@@ -1,11 +1,13 @@
 //! Decides which nodes form a cluster (`group_nodes`), and which clients, topics and commands belong to each cluster (`assign_clients`).
 //!
-//! A cluster is complete, or *closes*, in the smallest project, file or folder (`scopes`) that has a node for every voter. The
-//! remaining nodes join nodes with the same voters. Failing that, they may join the nodes next to them, and a doubt records that guess.
+//! This file runs both steps, and records a doubt for each node that is only in its cluster by a guess.
 
 pub(crate) mod assign_clients;
 mod beside_containers;
+mod complete_clusters;
+mod components;
 mod copied_list;
+mod duplicates;
 mod founding_formats;
 pub(crate) mod group_nodes;
 mod grouper;
@@ -76,6 +78,7 @@ fn record_guessed_joins(
     parts: Vec<Vec<NodeRef>>,
     selected: &ServerFileSelection,
 ) {
+    // Maps each node that joined by a guess to the first node of the part that it joined with.
     let mut joined = HashMap::default();
     for part in &parts {
         let Some(&first) = part.first() else { continue };
@@ -99,7 +102,7 @@ fn record_guessed_joins(
     }
 }
 
-/// Adds a doubt to each node whose file is a copy that may only be a backup.
+/// Adds a doubt to each node whose file is a copy that may only be a backup, and sets [`Node::is_assumed_copy`].
 fn assume_copies_run(sources: &Sources, model: &mut Model, selected: &ServerFileSelection) {
     for node in model.nodes.iter_mut().filter(|node| selected.assumed_copies.contains(&node.anchor.file)) {
         let text = format!(

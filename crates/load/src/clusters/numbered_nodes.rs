@@ -13,18 +13,24 @@ pub(super) struct NumberedNodes<'m> {
 }
 
 /// Returns the series that share their folder with another one, unless all of them list the same quorum.
+///
+/// Only nodes that list a controller outside their own project are considered.
 pub(super) fn side_by_side<'m>(quorums: QuorumViews<'m>, ungrouped: &[NodeRef]) -> Vec<NumberedNodes<'m>> {
     let mut by_name = Groups::default();
     for node in ungrouped.iter().filter_map(|at| quorums.nodes.get(*at)) {
-        if quorums.entries(node.node_ref).iter().any(|entry| entry.outside_address.is_some()) {
-            // The name of a service need not include the name of its file, so the file is a part of the key.
-            let own_name = node.name.rsplit(['/', ':']).next().unwrap_or_default();
-            let folder_and_file = (
-                by_name::without_digits(path::parent(&node.name)),
-                by_name::without_digits(quorums.sources.name(node.anchor.file)),
-            );
-            by_name.add((folder_and_file, by_name::without_digits(own_name)), node);
+        let lists_outside_address =
+            quorums.entries(node.node_ref).iter().any(|entry| entry.outside_address.is_some());
+        if !lists_outside_address {
+            continue;
         }
+
+        // A node's own name is the part after the last `/` or `:`. It need not include the name of its file, so the key has both.
+        let own_name = node.name.rsplit(['/', ':']).next().unwrap_or_default();
+        let folder_and_file = (
+            by_name::without_digits(path::parent(&node.name)),
+            by_name::without_digits(quorums.sources.name(node.anchor.file)),
+        );
+        by_name.add((folder_and_file, by_name::without_digits(own_name)), node);
     }
 
     let mut by_folder = Groups::default();
@@ -50,6 +56,6 @@ fn fill_one_quorum(quorums: QuorumViews<'_>, nodes: &[&Node]) -> bool {
 }
 
 fn have_several_lists(series: &[NumberedNodes<'_>]) -> bool {
-    let nodes = series.iter().flat_map(|one| &one.nodes);
+    let nodes = series.iter().flat_map(|numbered| &numbered.nodes);
     distinct(nodes.filter_map(|node| same_node::coordinator_addresses(node))).len() > 1
 }

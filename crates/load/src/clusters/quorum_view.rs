@@ -221,7 +221,8 @@ impl<'m> ViewBuilder<'m> {
         }
     }
 
-    /// Adds an entry for each of the static `voters`, and the keys that nodes with the same list share.
+    /// Adds an entry for each of the static `voters`, the key that nodes with the same list share, and the weak keys that nearby nodes
+    /// with the same voter ids share. Also records whether the list may have more entries.
     fn add_voters(
         &mut self,
         node: &'m Node,
@@ -264,7 +265,8 @@ impl<'m> ViewBuilder<'m> {
         }
     }
 
-    /// Adds an entry for each server in the `setting` `controller.quorum.bootstrap.servers`.
+    /// Adds an entry for each server in the `setting` `controller.quorum.bootstrap.servers`, with misspelt hosts corrected.
+    /// Also records whether the list has unknown parts.
     fn add_bootstrap_servers(&mut self, node: &'m Node, setting: &'m Setting, view: &mut QuorumView) {
         view.has_unknown_entries |= setting.value.slice().has_hole();
         for server in voter::bootstrap_servers(setting.value.slice()) {
@@ -314,13 +316,9 @@ impl<'m> ViewBuilder<'m> {
             if host == "0.0.0.0" && node.stack == NetworkStack::Container { "localhost" } else { host };
         match self.model.resolve(node, host) {
             ResolvedHost::OwnStack => {
-                // The node's own name, or loopback, refers to the node itself if it opens that port for the quorum.
                 let is_loopback = address::is_loopback(host);
-                // A bootstrap server, which has no id, is recognised by the node's own name even if its port is wrong.
-                let is_own_bootstrap_name = id.is_none() && !is_loopback;
-                entry.is_self =
-                    may_have_id(node, id) && (may_open_quorum_port(node, port) || is_own_bootstrap_name);
-                entry.is_self &= is_loopback || node.may_be_controller();
+                entry.is_self = local_entry_is_self(node, entry.text, is_loopback);
+                // A loopback address may also lead to another node on the same machine.
                 if let Some(machine) = self.machine(node)
                     && is_loopback
                 {
@@ -329,27 +327,31 @@ impl<'m> ViewBuilder<'m> {
             }
             ResolvedHost::Node(other) => entry.accepted_tokens.push(MatchToken::Node(other.node_ref)),
             ResolvedHost::Outside(host) if self.model.names_only_unrelated_containers(node, &host) => {}
-            ResolvedHost::Outside(host) => {
-                let is_claimed = !self.model.nodes_claiming(&host).is_empty();
-                // A name that no node claims may still be meant for a node that this container cannot reach.
-                if !is_claimed
-                    && let Some(at) = node.process
-                    && let Some(other) = self.model.unreachable_node_named(at, &host)
-                {
-                    entry.accepted_tokens.push(MatchToken::Node(other.node_ref));
-                }
-
-                let ports = self.listed_addresses.entry(host.clone()).or_default();
-                let address = *ports
-                    .entry(port)
-                    .or_insert_with(|| self.interner.intern(SharedValue::Address(host, port)));
-                entry.accepted_tokens.push(MatchToken::Address(address));
-                entry.outside_address = port.map(|_| address);
-                entry.text.outside_address = entry.outside_address;
-            }
+            ResolvedHost::Outside(host) => self.accept_outside_address(node, host, &mut entry),
             ResolvedHost::OtherService | ResolvedHost::Unknown => {}
         }
         entry
+    }
+
+    /// Makes `entry` accept the nodes at `host`, which is outside the project of `node`, and adds the address to `listed_addresses`.
+    /// If the entry has a port, this also sets its `outside_address`.
+    fn accept_outside_address(&mut self, node: &'m Node, host: Cow<'m, str>, entry: &mut QuorumEntry) {
+        let is_claimed = !self.model.nodes_claiming(&host).is_empty();
+        // A name that no node claims may still be meant for a node that this container cannot reach.
+        if !is_claimed
+            && let Some(at) = node.process
+            && let Some(other) = self.model.unreachable_node_named(at, &host)
+        {
+            entry.accepted_tokens.push(MatchToken::Node(other.node_ref));
+        }
+
+        let port = entry.text.port;
+        let ports = self.listed_addresses.entry(host.clone()).or_default();
+        let address =
+            *ports.entry(port).or_insert_with(|| self.interner.intern(SharedValue::Address(host, port)));
+        entry.accepted_tokens.push(MatchToken::Address(address));
+        entry.outside_address = port.map(|_| address);
+        entry.text.outside_address = entry.outside_address;
     }
 
     /// Gives each node that claims `host` the tokens of the addresses that lead to it. `listed_addresses` has the number of the
@@ -407,6 +409,19 @@ impl<'m> ViewBuilder<'m> {
         found.dedup();
         found
     }
+}
+
+/// Returns `true` if an entry whose host is loopback or the node's own name refers to `node` itself: the node may have the entry's id
+/// and may open its port for the quorum. For its own name, the node must also be a possible controller.
+fn local_entry_is_self(node: &Node, entry: QuorumEntryText, is_loopback: bool) -> bool {
+    if !may_have_id(node, entry.id) {
+        return false;
+    }
+    if is_loopback {
+        return may_open_quorum_port(node, entry.port);
+    }
+    // A bootstrap server, which has no id, is recognised by the node's own name even if its port is wrong.
+    (may_open_quorum_port(node, entry.port) || entry.id.is_none()) && node.may_be_controller()
 }
 
 /// Returns the node's `zookeeper.connect` in lower case, preceded by the project or folder in which it is valid.

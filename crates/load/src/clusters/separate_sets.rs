@@ -65,10 +65,9 @@ fn by_alternative(
             .map(path::file_name)
             .filter(|name| folders_by_step.get(name).is_some_and(|folders| folders.len() > 1));
         let variant = selected.variant_groups.get(&node.anchor.file);
-        sets.add(
-            (inventory, generator(model, node), step, variant, compose_stage(model, node.node_ref)),
-            node.node_ref,
-        );
+        let alternative =
+            (inventory, generator(model, node), step, variant, compose_stage(model, node.node_ref));
+        sets.add(alternative, node.node_ref);
     }
     sets.into_values()
 }
@@ -96,7 +95,7 @@ fn without_roles(inventory: &str) -> Vec<&str> {
 }
 
 /// Returns the inventories that contain several clusters whose voters are unknown. The evidence is that controllers in different
-/// groups have the same id.
+/// groups have the same id, and that the controllers do not [fill one quorum](fill_one_quorum).
 fn inventories_with_several_clusters(model: &Model) -> HashSet<&String> {
     let mut controllers: HashMap<&String, Vec<&Node>> = HashMap::default();
     for node in model.nodes.iter() {
@@ -111,6 +110,7 @@ fn inventories_with_several_clusters(model: &Model) -> HashSet<&String> {
     controllers.into_keys().collect()
 }
 
+/// Returns `true` if two of the `nodes` have the same id, but their hosts are in different Ansible groups.
 fn repeat_id_across_groups(nodes: &[&Node]) -> bool {
     let mut groups = HashMap::default();
     let mut ids = nodes.iter().filter_map(|node| node.host.as_deref().zip(node.id()));

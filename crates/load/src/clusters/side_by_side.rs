@@ -54,7 +54,8 @@ pub(super) fn are_copies(a: &Node, b: &Node, sources: &Sources) -> bool {
     same_node::have_same_keys(a, b) && places(b, sources).iter().any(|place| ours.contains(place))
 }
 
-/// Joins the loose nodes to the nodes next to them. Returns the loose nodes of the clusters that have grown.
+/// Joins the loose nodes to the nodes next to them, notes that in the evidence, and removes the emptied clusters.
+/// Returns the loose nodes of the clusters that have grown.
 pub(super) fn join(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources) -> Vec<NodeRef> {
     if clusters.len() < 2
         || !clusters.iter().flat_map(|cluster| hand_written_nodes(model, cluster)).any(is_loose)
@@ -82,6 +83,7 @@ pub(super) fn join(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources
 
         let Some(cluster) = clusters.get_mut(home) else { continue };
         cluster.nodes.order();
+        // Without a node that names a quorum, being side by side is the only evidence.
         if hand_written_nodes(model, cluster).all(is_loose) {
             cluster.evidence.clear();
         }
@@ -147,6 +149,13 @@ fn plan_merge(
         }
     }
 
+    merge_loose_clusters(loose, distance, sources)
+}
+
+/// Plans to merge the `loose` clusters, each given by its position and first node, into the first one.
+///
+/// Returns `None` if there are fewer than two, or if they are in different files that may all describe the same node.
+fn merge_loose_clusters(loose: Vec<(usize, &Node)>, distance: Distance, sources: &Sources) -> Option<Merge> {
     let [(home, first), _, ..] = *loose else { return None };
     let mut others = loose.iter().skip(1).map(|(_, node)| *node);
     let is_near = distance <= Distance::OneFolder || loose.len() > 2;

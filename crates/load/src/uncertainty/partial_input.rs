@@ -9,6 +9,8 @@ use kraftlint_reading::compose::ComposeProblem;
 
 /// Marks the deployments that are defined in incomplete files, and drops the problems that the missing input may explain.
 ///
+/// Unless its file is whole, a deployment becomes a fragment. In an excerpt, each container may also have further variables.
+///
 /// This must run before the containers of the deployments are read.
 pub(crate) fn mark_deployments(reader: &Reader<'_>, model: &mut Model) {
     for deployment in model.deployments.iter_mut() {
@@ -18,6 +20,7 @@ pub(crate) fn mark_deployments(reader: &Reader<'_>, model: &mut Model) {
 
         deployment.is_fragment |= coverage != FileCoverage::Whole;
         deployment.problems.retain(|problem| match problem {
+            // The input does not show the disk, so problems with paths are dropped even for a whole file.
             ComposeProblem::MissingReference { .. } | ComposeProblem::WindowsPath(_) => false,
             ComposeProblem::Undeclared { .. } => coverage == FileCoverage::Whole,
             _ => true,

@@ -21,6 +21,8 @@ pub(super) struct AdjacentClusters<'m> {
 
 impl AdjacentClusters<'_> {
     /// Fills in the clusters of client files that name none. `clients` and `tools` have the cluster of each client and tool so far.
+    ///
+    /// Adds such a file to `assumed`, unless a tool or a container proves the match.
     pub(super) fn place_clients(&mut self, clients: &mut [Option<ClusterRef>], tools: &[Option<ClusterRef>]) {
         let model = self.by_folder.model;
 
@@ -58,6 +60,8 @@ impl AdjacentClusters<'_> {
     }
 
     /// Groups the topic files by cluster. A file that is declared for a cluster without nodes is dropped.
+    ///
+    /// A file without a declared cluster gets the only one nearby, if any, and is added to `assumed`.
     pub(super) fn place_topics(
         &mut self,
         topic_files: Vec<TopicFile>,

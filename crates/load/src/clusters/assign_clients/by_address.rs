@@ -13,7 +13,7 @@ pub(super) struct ClustersByAddress<'m> {
     cluster_of: Table<NodeRef, Option<ClusterRef>>,
     /// The CI pipelines whose nodes only exist for their own tests.
     test_pipelines: &'m HashSet<FileId>,
-    /// A cache of the clusters by address. The key has a port of the host if the address alone is not enough.
+    /// A cache of the clusters by host. The key also has the port if a container uses a name without a domain.
     by_host: HashMap<(String, Option<u16>), CandidatesByFolder<'m>>,
     /// The clusters by the ports that their nodes listen on.
     by_listener_port: HashMap<u16, CandidatesByFolder<'m>>,
@@ -58,6 +58,8 @@ impl<'m> ClustersByAddress<'m> {
 
     /// Returns the cluster with the nearest nodes that the `server_lists` name, or `None` if several clusters are equally near.
     /// `from` is the client's container, if any.
+    ///
+    /// A host that resolves directly to a node decides at once. A container's `localhost` is only used if nothing else matches.
     pub(super) fn find<'t>(
         &mut self,
         server_lists: impl Iterator<Item = &'t Text>,
@@ -90,9 +92,12 @@ impl<'m> ClustersByAddress<'m> {
     fn match_listener_port(&self, port: Option<u16>, folder: &str) -> Option<AddressMatch> {
         let by_folder = self.by_listener_port.get(&port?)?;
         if let Some(&candidates) = by_folder.inside.get(folder) {
-            return Some(AddressMatch { distance: 0, candidates });
+            return Some(AddressMatch { distance: Distance::SameFolder, candidates });
         }
-        Some(AddressMatch { distance: 1, candidates: *by_folder.below.get(folder)? })
+        Some(AddressMatch {
+            distance: Distance::Below { levels_up: 0 },
+            candidates: *by_folder.below.get(folder)?,
+        })
     }
 
     /// Returns the cluster of the first node of a project that has this port on the host.
@@ -162,10 +167,20 @@ impl Candidates {
     }
 }
 
+/// How far nodes are from a client's folder. Nearer values sort first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Distance {
+    SameFolder,
+    /// The nodes are below the folder that is this many levels above the client's.
+    Below {
+        levels_up: usize,
+    },
+}
+
+/// The clusters that an address may refer to, and how far their nodes are from the client.
 #[derive(Clone, Copy)]
 struct AddressMatch {
-    /// 0 for nodes in the client's folder, 1 for nodes below it, and one more for each parent folder searched.
-    distance: usize,
+    distance: Distance,
     candidates: Candidates,
 }
 
@@ -208,7 +223,7 @@ impl<'m> CandidatesByFolder<'m> {
     /// Returns the match nearest to a client in `folder`. `is_global` says that the address means the same everywhere.
     fn nearest(&self, folder: &str, is_global: bool) -> Option<AddressMatch> {
         if let Some(&candidates) = self.inside.get(folder) {
-            return Some(AddressMatch { distance: 0, candidates });
+            return Some(AddressMatch { distance: Distance::SameFolder, candidates });
         }
         let application = by_name::application_root(folder);
         for (levels_up, above) in path::upwards(folder).enumerate() {
@@ -216,7 +231,7 @@ impl<'m> CandidatesByFolder<'m> {
             let searches_subfolders = is_global || path::is_below(above, application);
             let index = if searches_subfolders { &self.below } else { &self.by_application };
             if let Some(&candidates) = index.get(above) {
-                return Some(AddressMatch { distance: levels_up + 1, candidates });
+                return Some(AddressMatch { distance: Distance::Below { levels_up }, candidates });
             }
         }
         None

@@ -1,4 +1,6 @@
 //! Finds the cluster of a client, a topic or a tool by the folder that it is in, if its servers name none.
+//!
+//! Also has the tests of whether an address leads to a node, which confirm such a match.
 
 use crate::clusters::group_nodes;
 use crate::shared::prelude::*;
@@ -119,6 +121,7 @@ impl<'m> ClustersByFolder<'m> {
         }
         let top =
             if is_in_compose_like_project(self.model, from) { folder } else { application_root(folder) };
+        // The search goes up from `folder`, and ends with `top`.
         let mut folders = path::upwards(folder).take_while(|above| above.len() >= top.len());
         single_cluster(&folders.find_map(|above| self.by_folder.get(above))?.clusters)
     }
@@ -146,15 +149,17 @@ pub(crate) fn advertises_localhost(node: &Node, port: u16) -> bool {
 
 /// Returns `true` if the node's files place it on a particular host, and not just in a container with a name.
 pub(crate) fn has_own_machine(node: &Node) -> bool {
-    let is_of_machine = |host: &str| node.process.is_none() || !address::is_single_label_host(host);
+    // A container has a name without a domain on any machine. Outside containers, every name is that of a machine.
+    let names_machine = |host: &str| node.process.is_none() || !address::is_single_label_host(host);
     let has_remote_voters = node
         .quorum_addresses()
         .into_iter()
         .flatten()
-        .any(|voter| !address::stays_on_machine(&voter.host) && is_of_machine(&voter.host));
-    node.host.is_some() || has_remote_voters || node.machine_address().is_some_and(is_of_machine)
+        .any(|voter| !address::stays_on_machine(&voter.host) && names_machine(&voter.host));
+    node.host.is_some() || has_remote_voters || node.machine_address().is_some_and(names_machine)
 }
 
+/// Returns the only one of the `clusters`, or `None` if there are none or several.
 pub(super) fn single_cluster(clusters: &[ClusterRef]) -> Option<ClusterRef> {
     match clusters {
         [only] => Some(*only),
@@ -186,6 +191,7 @@ fn leads_to_brokers(
     let claimed = model.nodes_claiming(host);
     let is_loopback = address::is_loopback(host);
     if let [only] = brokers {
+        // A pod publishes no port on the host, so its `localhost` only matches a client in a container.
         if is_loopback && model.is_pod(only) {
             return from.is_some() && has_broker_listener(only, port);
         }
@@ -194,6 +200,7 @@ fn leads_to_brokers(
             return !is_in_compose_like_project(model, from) && model.is_reachable_on_host_port(only, port);
         }
     }
+    // Outside containers, a broker is reached through a published port or the name of its Service.
     if from.is_none() {
         if is_loopback {
             return brokers
@@ -216,7 +223,9 @@ fn has_broker_listener(node: &Node, port: u16) -> bool {
 
 /// Returns `true` if `host` is the name of a Service that leads to the node's pod.
 pub(crate) fn is_behind_service(model: &Model, node: &Node, host: &str) -> bool {
-    if host.contains('.') && !host.contains(".svc") {
+    // Only `name` and names such as `name.namespace.svc` are recognised.
+    let has_other_domain = host.contains('.') && !host.contains(".svc");
+    if has_other_domain {
         return false;
     }
     let Some(pod) = node.process.and_then(|at| model.pod_of(at)) else { return false };

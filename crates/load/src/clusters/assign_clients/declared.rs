@@ -1,7 +1,6 @@
 //! Finds the cluster that `--one-cluster` or `[[cluster]]` gives to the file of a client or a topic.
 //!
-//! `--one-cluster` applies to all clients except those of a hosted service. A `[[cluster]]` applies to the clients in its `paths`,
-//! unless their address names another cluster.
+//! `--one-cluster` applies to all files. A `[[cluster]]` applies to the files in its `paths`, and the longest path wins.
 
 use crate::shared::prelude::*;
 use kraftlint_model::{ClusterRef, Clusters};
@@ -27,19 +26,21 @@ impl<'r> DeclaredClusters<'r> {
             };
         }
 
+        // A cluster belongs to the first section whose paths contain a file of its first node.
         let mut clusters_by_section = HashMap::default();
         for (cluster_ref, cluster) in declared {
             let Some(node) = cluster.nodes.first().and_then(|node| model.node(*node)) else { continue };
             let has_node = |declared_path: &String| {
                 node.files.iter().any(|file| path::is_below(sources.name(*file), declared_path))
             };
-            clusters_by_section
-                .insert(sections.iter().position(|section| section.paths.iter().any(has_node)), cluster_ref);
+            if let Some(number) = sections.iter().position(|section| section.paths.iter().any(has_node)) {
+                clusters_by_section.insert(number, cluster_ref);
+            }
         }
 
         let mut paths = Vec::new();
         for (number, section) in sections.iter().enumerate() {
-            let cluster = clusters_by_section.get(&Some(number)).copied();
+            let cluster = clusters_by_section.get(&number).copied();
             paths.extend(section.paths.iter().map(|declared_path| (declared_path.as_str(), cluster)));
         }
         DeclaredClusters { sources, one_cluster: None, paths }

@@ -53,6 +53,8 @@ impl<'m> ClusterFinder<'m> {
     }
 
     /// Returns the cluster that the client's servers name, else the one that the user has declared for its file, else the only one nearby.
+    ///
+    /// Returns `None` for a client of a hosted service, and for a match that is not [plausible](Self::is_plausible).
     pub(super) fn for_client(&mut self, client: &Client) -> Option<ClusterRef> {
         let cluster = self.candidate_for_client(client)?;
         let servers = client.bootstrap.iter().map(|(_, servers)| servers);
@@ -84,7 +86,8 @@ impl<'m> ClusterFinder<'m> {
             .or_else(|| self.by_folder.reached_by(folder, process, servers()))
     }
 
-    /// Returns the cluster that `servers`, one of the client's settings, names, unless that is the client's `own` cluster.
+    /// Returns the cluster that `servers`, one of the client's settings, names, unless that is the client's `own` cluster
+    /// or the client's container cannot reach it.
     pub(super) fn other_cluster(
         &mut self,
         client: &Client,
@@ -172,14 +175,20 @@ impl<'m> ClusterFinder<'m> {
         (!is_external).then_some(declared)
     }
 
-    /// Returns the cluster that the default `servers` of a topic's command lead to, and notes what that assumes.
+    /// Returns the cluster that the default `servers` of a topic's command lead to, and adds any assumption to `topic_doubts`.
     fn for_default_servers(&mut self, topic: &Topic, servers: &Text) -> Option<ClusterRef> {
         let found = self.for_command(Some(servers), None, &topic.folder);
         let declared = self.declared.cluster(topic.span.file);
-        if found.is_some() && found != declared {
-            self.topic_doubts.extend(doubt_about_default(topic, servers));
-        } else if found.is_none() && are_external(self.model, servers) && declared.is_none() {
-            self.topic_doubts.extend(doubt_despite_default(topic, servers));
+        match (found, declared) {
+            // The default leads to a cluster that the user has not confirmed.
+            (Some(_), _) if found != declared => {
+                self.topic_doubts.extend(doubt_about_default(topic, servers))
+            }
+            // The default is outside these files, but the caller still falls back to the nearest cluster.
+            (None, None) if are_external(self.model, servers) => {
+                self.topic_doubts.extend(doubt_despite_default(topic, servers))
+            }
+            _ => {}
         }
         found
     }
@@ -230,6 +239,7 @@ impl<'m> ClusterFinder<'m> {
         self.nodes_of(cluster).filter_map(|node| node.process).all(|at| is_pod(at) == is_pod(from))
     }
 
+    /// Returns `true` if every node of the cluster is a container outside Kubernetes.
     fn runs_in_docker(&self, cluster: ClusterRef) -> bool {
         self.nodes_of(cluster).all(|node| node.process.is_some() && !self.model.is_pod(node))
     }

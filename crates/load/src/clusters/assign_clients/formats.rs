@@ -161,6 +161,7 @@ impl<'m, 'p> FormatTargetFinder<'m, 'p> {
     fn named_nodes(&self, format: &FormatCall, around: &NodesBelowFolder) -> Vec<NodeRef> {
         let host = format.host.as_ref().map(|host| host.as_str());
         let volumes = host.and_then(|host| self.volumes.get(host)).map_or(&[][..], Vec::as_slice);
+        // A host with volumes is a container of `docker run`. Any other host is a machine, as in `ssh admin@oak`.
         if let Some(host) = host
             && volumes.is_empty()
         {
@@ -196,11 +197,11 @@ impl<'m, 'p> FormatTargetFinder<'m, 'p> {
 
     /// Returns the `nodes` that belong to one of the clusters `around` the script.
     fn in_clusters_around(&self, nodes: Option<&Vec<NodeRef>>, around: &NodesBelowFolder) -> Vec<NodeRef> {
-        const MARGIN: usize = 8;
+        const SIZE_ESTIMATE_FACTOR: usize = 8;
 
         let Some(nodes) = nodes else { return Vec::new() };
         // Walk the shorter list. `around.nodes` only estimates the size of the clusters, whose members may also be in other folders.
-        if nodes.len() > around.nodes.len() * MARGIN {
+        if nodes.len() > around.nodes.len() * SIZE_ESTIMATE_FACTOR {
             let clusters = around.clusters.iter().filter_map(|cluster_ref| self.clusters.get(*cluster_ref));
             let members = clusters.flat_map(|cluster| cluster.nodes.iter().copied());
             return members.filter(|node| nodes.binary_search(node).is_ok()).collect();

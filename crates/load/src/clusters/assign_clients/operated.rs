@@ -12,6 +12,13 @@ pub(super) fn is_operated_client(model: &Model, client: &Client) -> bool {
         && client.bootstrap.iter().any(|(key, _)| !key.as_str().contains("reporter"))
 }
 
+/// How near a broker is to a client. The fields are in the order of their importance, and greater is nearer.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Nearness {
+    is_same_deployment: bool,
+    common_folder_length: usize,
+}
+
 /// The brokers behind each name of a Service or a pod, without its domain.
 pub(super) struct BrokersByName<'m> {
     model: &'m Model,
@@ -31,6 +38,7 @@ impl<'m> BrokersByName<'m> {
     }
 
     /// Returns the nearest cluster that has the client's first server, unless two are equally near.
+    /// Brokers from another Helm release or overlay than the client's are ignored.
     pub(super) fn cluster(
         &self,
         client: &Client,
@@ -40,12 +48,15 @@ impl<'m> BrokersByName<'m> {
         let host = group_nodes::servers(servers).into_iter().find_map(|(host, _)| host)?;
         let client_deployment = self.model.deployment_of(client.process)?;
 
-        // A node in the client's deployment is nearest. Otherwise, the longer common folder wins.
         let nearness = |node: &Node| {
             let deployment = self.model.deployment_of(node.process)?;
-            let shared = path::common_folder(&node.folder, &client.folder).len();
-            (!client_deployment.has_other_generator_than(deployment) && self.may_have_host(node, &host))
-                .then_some((std::ptr::eq(client_deployment, deployment), shared))
+            if client_deployment.has_other_generator_than(deployment) || !self.may_have_host(node, &host) {
+                return None;
+            }
+            Some(Nearness {
+                is_same_deployment: std::ptr::eq(client_deployment, deployment),
+                common_folder_length: path::common_folder(&node.folder, &client.folder).len(),
+            })
         };
         let nodes = self.brokers.get(first_label(&host))?.iter().copied();
         let best = nodes.clone().filter_map(nearness).max()?;

@@ -9,6 +9,7 @@ use kraftlint_reading::compose::stage_in_name;
 
 /// Records, for each cluster of a stage, its project and the cluster of the first stage that defines one of the same nodes.
 pub(super) fn record(model: &mut Model, clusters: &Clusters) {
+    // The stages of one base define a node in the same place, so a shared anchor links their clusters.
     let mut first_by_anchor = HashMap::default();
     let mut first_clusters = HashMap::default();
     let mut projects = HashMap::default();
@@ -174,10 +175,10 @@ impl<'m> SiblingStages<'m> {
     }
 }
 
-/// Keeps the stages that have a node which `fits`, unless that would leave none.
-fn narrow_stages(stages: &mut Vec<&StageCluster<'_>>, fits: impl Fn(&Node) -> bool) {
-    let has_fitting_node = |stage: &&StageCluster<'_>| stage.nodes.iter().any(|node| fits(node));
-    if stages.iter().any(has_fitting_node) {
-        stages.retain(has_fitting_node);
+/// Keeps the stages with a node for which `is_wanted` is true, unless that would leave none.
+fn narrow_stages(stages: &mut Vec<&StageCluster<'_>>, is_wanted: impl Fn(&Node) -> bool) {
+    let has_wanted_node = |stage: &&StageCluster<'_>| stage.nodes.iter().any(|node| is_wanted(node));
+    if stages.iter().any(has_wanted_node) {
+        stages.retain(has_wanted_node);
     }
 }

@@ -3,8 +3,8 @@
 //! `localhost:9092` is whichever broker runs at the time. Next to a broker's own files, it is that broker. From another module, test
 //! folder or profile it may be any other, so such a client joins no cluster, and no rule compares the two.
 //!
-//! A profile still matches if `spring.profiles.active` turns it on, if it has a name such as `dev` or `local`, or if the broker's
-//! folder or file has its name.
+//! A profile still matches if it is called `default` or `kafka`, if it has a name such as `dev` or `local`, or if the broker's folder
+//! or file has its name.
 
 use crate::clusters::group_nodes;
 use crate::shared::prelude::*;
@@ -24,6 +24,8 @@ impl<'m> UnprovenMatches<'m> {
     }
 
     /// Returns `true` if it is only a guess that a file in `folder`, which lists `servers`, connects to `cluster`.
+    ///
+    /// That is so if the cluster is not declared, no server names a broker, and each node has a random port or is apart from the file.
     pub(crate) fn is_guess<'t>(
         &mut self,
         cluster: &Cluster,
@@ -39,10 +41,14 @@ impl<'m> UnprovenMatches<'m> {
                 && (!model.nodes_claiming(host).is_empty() || nodes().any(|node| node.process.is_none()))
         };
         let mut hosts = servers.flat_map(group_nodes::servers).filter_map(|(host, _)| host);
+        if cluster.is_declared {
+            return false;
+        }
         // A host with `$` is an unresolved placeholder, and names nothing.
-        !cluster.is_declared
-            && !hosts.any(|host| !host.contains('$') && is_named(&host))
-            && nodes().all(|node| has_random_port(node) || self.is_apart(folder, profile, node))
+        if hosts.any(|host| !host.contains('$') && is_named(&host)) {
+            return false;
+        }
+        nodes().all(|node| has_random_port(node) || self.is_apart(folder, profile, node))
     }
 
     /// Returns `true` if a client in `folder` is in another module, profile or test folder than `node`, or if `node` is an example.
@@ -50,9 +56,8 @@ impl<'m> UnprovenMatches<'m> {
     fn is_apart(&mut self, folder: &str, profile: Option<&str>, node: &'m Node) -> bool {
         let common = path::common_folder(folder, &node.folder);
         let mut above_node = path::upwards(&node.folder).take_while(|above| above.len() > common.len());
-        if above_node.any(|above| self.is_module(above))
-            && path::upwards(folder).any(|above| self.is_module(above))
-        {
+        let is_node_in_own_module = above_node.any(|above| self.is_module(above));
+        if is_node_in_own_module && path::upwards(folder).any(|above| self.is_module(above)) {
             return true;
         }
 
@@ -71,6 +76,7 @@ impl<'m> UnprovenMatches<'m> {
             }
         }
 
+        // A file name such as `compose.test.yml` is ignored for a client in the node's own folder or above it.
         let is_test_node =
             by_name::is_for_tests(node_path) || (!client_path.is_empty() && by_name::is_test_file(node_file));
         by_name::is_for_tests(client_path) != is_test_node

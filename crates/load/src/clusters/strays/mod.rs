@@ -15,10 +15,10 @@ use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
 use kraftlint_model::{Cluster, NodeNameParts};
 use same_voter::belongs_to;
-use signs::{host_folder_pattern, may_be_stray, nodes};
+use signs::{host_folder_pattern, may_be_stray, member_nodes};
 use similar_quorum::best_home;
 
-/// More clusters than this in one place are a collection of examples. An incomplete one is still reported as such.
+/// The most clusters in one place whose quorums are compared. More are assumed to be a collection of examples, and stay apart.
 const MAX_COMPARED: usize = 16;
 
 /// For each place, the positions of the clusters that have nodes there, each with the first of these nodes.
@@ -36,11 +36,11 @@ pub(crate) fn join_strays(
         return Vec::new();
     }
     if clusters.iter().any(|cluster| may_be_stray(model, cluster)) {
-        let by_name = |node: &Node| Some(NodeNameParts::of_file(node, sources).stem);
+        let by_file_stem = |node: &Node| Some(NodeNameParts::of_file(node, sources).stem);
         let by_folder = |node: &Node| node.process.is_none().then(|| node.folder.clone());
-        for place in [&by_name as &dyn Fn(&Node) -> Option<String>, &by_folder, &host_folder_pattern] {
-            move_to_similar_quorum(clusters, model, place);
-        }
+        move_to_similar_quorum(clusters, model, &by_file_stem);
+        move_to_similar_quorum(clusters, model, &by_folder);
+        move_to_similar_quorum(clusters, model, &host_folder_pattern);
     }
     move_to_same_voter(clusters, model, sources)
 }
@@ -57,7 +57,8 @@ fn move_to_similar_quorum(
             if let Some(home) = best_home(clusters, *stray, nearby, model) {
                 move_nodes(
                     clusters,
-                    [*stray, home],
+                    *stray,
+                    home,
                     model,
                     "is next to the other nodes and lists the same or nearly the same voters",
                 );
@@ -87,7 +88,8 @@ fn move_to_same_voter(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sour
                 guessed.push(own.nodes.clone());
                 move_nodes(
                     clusters,
-                    [stray, home],
+                    stray,
+                    home,
                     model,
                     "is next to the other nodes and lists the same voter, so it is assumed to belong here",
                 );
@@ -106,7 +108,9 @@ fn index_by_place<'m, K: Ord, I: IntoIterator<Item = K>>(
 ) -> Places<'m, K> {
     let mut places = Places::new();
     for (at, cluster) in clusters.iter().enumerate() {
-        for node in nodes(model, cluster).filter(|node| node.needs_controllers() && node.id().is_some()) {
+        for node in
+            member_nodes(model, cluster).filter(|node| node.needs_controllers() && node.id().is_some())
+        {
             for place in places_of(node) {
                 places.entry(place).or_default().entry(at).or_insert(node);
             }
@@ -115,10 +119,10 @@ fn index_by_place<'m, K: Ord, I: IntoIterator<Item = K>>(
     places
 }
 
-/// Empties the first of two clusters into the second. `reason` follows the name of each node in the evidence.
-fn move_nodes(clusters: &mut [Cluster], positions: [usize; 2], model: &Model, reason: &str) {
-    let Ok([stray, home]) = clusters.get_disjoint_mut(positions) else { return };
-    home.evidence.extend(nodes(model, stray).map(|node| format!("{} {reason}", node.name)));
+/// Moves all nodes of the cluster at position `from` to the one at `to`, whose evidence gains each node's name followed by `reason`.
+fn move_nodes(clusters: &mut [Cluster], from: usize, to: usize, model: &Model, reason: &str) {
+    let Ok([stray, home]) = clusters.get_disjoint_mut([from, to]) else { return };
+    home.evidence.extend(member_nodes(model, stray).map(|node| format!("{} {reason}", node.name)));
     home.nodes.append(&mut stray.nodes);
     home.nodes.order();
 }

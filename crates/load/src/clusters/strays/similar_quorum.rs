@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::signs::{are_siblings, host_folder_pattern, may_be_stray, nodes, stands_alone};
+use super::signs::{are_siblings, host_folder_pattern, may_be_stray, member_nodes, stands_alone};
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node::{have_different_log_dirs, have_disjoint_ports, have_same_tuning};
 use kraftlint_model::kafka::quorum::ControllerAddress;
@@ -22,7 +22,7 @@ pub(super) fn best_home(
         model,
         cluster,
         node: nearby.get(&stray_position)?,
-        by_id: nodes(model, cluster).filter_map(|node| Some((node.id()?, node))).collect(),
+        by_id: member_nodes(model, cluster).filter_map(|node| Some((node.id()?, node))).collect(),
     };
 
     let mut ranked = Vec::new();
@@ -80,11 +80,12 @@ impl Stray<'_> {
             node.written_cluster_id().zip(peer.written_cluster_id()).is_some_and(|(own, other)| own != other);
         if has_other_cluster_id
             || !model.run_together(node, peer)
-            || nodes(model, home).any(|other| self.has_variant_of(other))
+            || member_nodes(model, home).any(|other| self.has_variant_of(other))
         {
             return None;
         }
-        let needs_brokers = nodes(model, home).any(|other| other.is_controller() && !other.is_broker());
+        let needs_brokers =
+            member_nodes(model, home).any(|other| other.is_controller() && !other.is_broker());
         Some(Rank { is_complete: home.is_complete, likeness, needs_brokers })
     }
 
@@ -104,25 +105,27 @@ impl Stray<'_> {
 
 /// Returns `true` if the controllers of both clusters list the same voter ids, and there is exactly one controller for each id.
 fn are_all_voters(model: &Model, stray: &Cluster, home: &Cluster) -> bool {
-    let controllers =
-        || nodes(model, stray).chain(nodes(model, home)).filter(|node| node.is_meant_as_controller());
+    let controllers = || {
+        member_nodes(model, stray)
+            .chain(member_nodes(model, home))
+            .filter(|node| node.is_meant_as_controller())
+    };
     let mut ids = Vec::from_iter(controllers().filter_map(Node::id));
     ids.order();
     ids.len() > 1 && controllers().all(|node| node.voter_ids().as_ref() == Some(&ids))
 }
 
 /// Returns `true` if `single` is one node that is meant for `home`, but still has the voter list of Kafka's sample file, or none.
+///
+/// `home` must have several nodes, a quorum that spans hosts, and no node with the same id. The node must also share a project or a
+/// folder pattern with the first node of `home`, or have a numbered name.
 fn was_left_unedited(model: &Model, single: &Cluster, home: &Cluster) -> bool {
     let ([only], [first, _, ..]) = (single.nodes.as_slice(), home.nodes.as_slice()) else { return false };
     let Some((node, peer)) = model.node(*only).zip(model.node(*first)) else { return false };
-    let has_sample_list =
-        matches!(node.quorum_addresses().as_deref(), Some([entry]) if entry.host == "localhost");
-    let has_no_list =
-        node.quorum_list().is_none() && node.is_complete() && node.is_broker() && !node.is_controller();
-    if !(has_sample_list || has_no_list)
-        || !peer.quorum_spans_hosts()
-        || nodes(model, home).any(|other| other.id() == node.id())
-    {
+    if !has_sample_list_or_none(node) || !peer.quorum_spans_hosts() {
+        return false;
+    }
+    if member_nodes(model, home).any(|other| other.id() == node.id()) {
         return false;
     }
 
@@ -139,6 +142,15 @@ fn was_left_unedited(model: &Model, single: &Cluster, home: &Cluster) -> bool {
             && peer.voter_ids().zip(node.id()).is_some_and(|(ids, id)| ids.contains(&id));
     }
     home.is_complete && (node.stack == NetworkStack::Container || node.advertises_reachable_address())
+}
+
+/// Returns `true` if the node only lists a controller on `localhost`, or is a fully known broker-only node that lists none.
+fn has_sample_list_or_none(node: &Node) -> bool {
+    let has_sample_list =
+        matches!(node.quorum_addresses().as_deref(), Some([entry]) if entry.host == "localhost");
+    let has_no_list =
+        node.quorum_list().is_none() && node.is_complete() && node.is_broker() && !node.is_controller();
+    has_sample_list || has_no_list
 }
 
 /// Returns `true` if two nodes with one id are meant to run side by side. Otherwise they are one node in two configurations.
@@ -175,25 +187,35 @@ fn likeness(stray: &Node, peer: &Node) -> Option<Likeness> {
     if own.iter().any(|entry| theirs.binary_search(entry).is_ok()) {
         return Some(Likeness::Overlapping);
     }
-    let all_pairs = |same: fn(&ControllerAddress<'_>, &ControllerAddress<'_>) -> bool| {
-        own.len() == theirs.len() && own.iter().zip(&theirs).all(|(a, b)| same(a, b))
-    };
+
     let is_near = match (own.as_slice(), theirs.as_slice()) {
-        ([a], [b]) if a.host != b.host => {
-            let (name, other) = (NodeNameParts::of_path(&stray.name), NodeNameParts::of_path(&peer.name));
-            // Kafka's own sample files have localhost, and often stay beside the one that was edited.
-            let is_sample = |entry: &ControllerAddress<'_>, name: &NodeNameParts| {
-                entry.host == "localhost" && !name.is_numbered()
-            };
-            (a.id, a.port) == (b.id, b.port)
-                && name.is_sibling_of(&other)
-                && !is_sample(a, &name)
-                && !is_sample(b, &other)
-        }
-        _ => {
-            all_pairs(|a, b| a.host == b.host)
-                && (all_pairs(|a, b| a.id == b.id) || all_pairs(|a, b| a.port == b.port))
-        }
+        ([a], [b]) if a.host != b.host => are_siblings_with_one_voter((stray, a), (peer, b)),
+        _ => differ_only_in_ids_or_ports(&own, &theirs),
     };
     is_near.then_some(Likeness::Near)
+}
+
+/// Returns `true` if two nodes with names such as `kafka1` and `kafka2` list their only voter with the same id and port, as in
+/// `1@kafka1:9093` and `1@kafka2:9093`. Each argument is a node with that voter.
+fn are_siblings_with_one_voter(
+    (stray, a): (&Node, &ControllerAddress<'_>),
+    (peer, b): (&Node, &ControllerAddress<'_>),
+) -> bool {
+    let (stray_name, peer_name) = (NodeNameParts::of_path(&stray.name), NodeNameParts::of_path(&peer.name));
+    // Kafka's own sample files have localhost, and often stay beside the one that was edited.
+    let is_sample = |entry: &ControllerAddress<'_>, name: &NodeNameParts| {
+        entry.host == "localhost" && !name.is_numbered()
+    };
+
+    (a.id, a.port) == (b.id, b.port)
+        && stray_name.is_sibling_of(&peer_name)
+        && !is_sample(a, &stray_name)
+        && !is_sample(b, &peer_name)
+}
+
+/// Returns `true` if two lists have the same hosts in the same order, and also the same ids or the same ports.
+fn differ_only_in_ids_or_ports(own: &[ControllerAddress<'_>], theirs: &[ControllerAddress<'_>]) -> bool {
+    let pairs = || own.iter().zip(theirs);
+    let have_same_hosts = own.len() == theirs.len() && pairs().all(|(a, b)| a.host == b.host);
+    have_same_hosts && (pairs().all(|(a, b)| a.id == b.id) || pairs().all(|(a, b)| a.port == b.port))
 }

@@ -65,7 +65,8 @@ fn has_authorizer(model: &Model) -> bool {
     model.nodes.iter().any(|node| node.settings.get("authorizer.class.name").is_some())
 }
 
-/// Finds the files that add ACLs. Kafka keeps ACLs in the cluster's metadata, so the settings do not show them.
+/// Adds a doubt about the rights of each user that a file which adds ACLs names, or of all users if it names none.
+/// Kafka keeps ACLs in the cluster's metadata, so the settings do not show them.
 fn find_acl_grants(collector: &mut DoubtCollector<'_>) {
     let search = collector.search;
     if !has_authorizer(search.model) {
@@ -136,6 +137,7 @@ fn unread_create_options(search: &NameSearch<'_>) -> Vec<Span> {
     let with_topic_option = search.files_using(&["--topic"]);
     search.find_uses_where("--create", |option| {
         !files_with_topics.contains(&sources.template_of(option.file))
+// This rules out longer options, such as `--create-namespace`.
             && search.name_at(option.file, option.start) == "--create"
             && with_topic_option.contains(sources.name(option.file))
     })

@@ -35,6 +35,8 @@ pub(super) struct DoubtCollector<'a> {
 impl<'a> DoubtCollector<'a> {
     /// Records a doubt about the nodes within `reach` in the [setup](Model::setup) of its place. A likely doubt is recorded for
     /// deployments instead.
+    ///
+    /// A doubt that names a workload only applies to that one. Doubts without a place, edits in tests and repeated doubts are dropped.
     pub(super) fn add(&mut self, reach: DoubtReach, doubt: Doubt) {
         let Some(place) = doubt.place else { return };
         if doubt.cause.is_likely() {
@@ -55,7 +57,7 @@ impl<'a> DoubtCollector<'a> {
         self.doubts.add(doubt, nodes.iter().map(|node| DoubtTarget::Node(node.node_ref)));
     }
 
-    /// Records a doubt about one node, unless the node already has one with the same claim and subject.
+    /// Records a doubt about one node, unless it is an edit in a test, or the node already has one with the same claim and subject.
     pub(super) fn add_to_node(&mut self, node: &Node, doubt: Doubt) {
         let is_same = |other: &Doubt| other.about == doubt.about && other.subject == doubt.subject;
         if !self.is_edit_in_test(&doubt) && !self.doubts.about(DoubtTarget::Node(node.node_ref)).any(is_same)

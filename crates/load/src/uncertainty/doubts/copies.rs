@@ -73,7 +73,7 @@ fn find_distributed_files(collector: &mut DoubtCollector<'_>) {
 
 /// Returns the property files that the script copies with `scp` or `rsync` in a loop, or to a second host.
 fn files_sent_to_several_hosts(script: &Script) -> Vec<&Text> {
-    let mut first_hosts: HashMap<&str, &str> = HashMap::default();
+    let mut first_host_by_file: HashMap<&str, &str> = HashMap::default();
     let mut files = Vec::new();
     for command in script.commands.iter().filter(|command| matches!(command.program(), "scp" | "rsync")) {
         let [.., source, target] = command.words.as_slice() else { continue };
@@ -81,7 +81,7 @@ fn files_sent_to_several_hosts(script: &Script) -> Vec<&Text> {
             continue;
         };
         let Some((host, _)) = target.text.as_str().split_once(':') else { continue };
-        let is_second_host = *first_hosts.entry(file).or_insert(host) != host;
+        let is_second_host = *first_host_by_file.entry(file).or_insert(host) != host;
         if is_second_host || command.is_repeated {
             files.push(&source.text);
         }

@@ -74,6 +74,8 @@ fn is_zone(file: &str) -> bool {
     file.contains(".xml") && (file.contains("firewalld") || file.contains("zones/"))
 }
 
+/// Adds a doubt for each cloud firewall, packet filter, denied port and unevaluated use of ufw or firewalld, if any node reaches its
+/// controllers over the network of its machine. Files for containers and tests are skipped.
 pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     let (reader, model) = (collector.reader, collector.model);
     if !model.nodes.iter().any(|node| DoubtReach::Machines.includes(model, node)) {
@@ -102,15 +104,28 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
                 collector.add(DoubtReach::BareMachines, firewall_doubt(line).with_subject(port.as_deref()));
             }
         }
-        let frontend_use = first_sign(reader, file, &FRONTEND_COMMANDS)
-            .or_else(|| first_sign(reader, file, &FRONTEND_MODULES));
-        if let Some(place) = frontend_use
-            // `is_evaluated` has the same result for all scripts of a setup, and for all of its playbooks.
-            && seen_setups.insert((model.setup(collector.source_path(place)), is_playbook(collector, place)))
-            && !is_evaluated(collector, place)
-        {
-            collector.add(DoubtReach::BareMachines, firewall_doubt(place));
-        }
+        find_frontend_use(collector, file, &mut seen_setups);
+    }
+}
+
+/// Adds a doubt if `file` uses ufw or firewalld, and kraftlint has not evaluated that firewall for any nearby node.
+///
+/// The result is the same for all scripts of a setup, and for all of its playbooks. `seen_setups` therefore records each setup, with
+/// whether the file was a playbook, and only the first such file is checked.
+fn find_frontend_use<'a>(
+    collector: &mut DoubtCollector<'a>,
+    file: FileId,
+    seen_setups: &mut HashSet<(&'a str, bool)>,
+) {
+    let (reader, model) = (collector.reader, collector.model);
+    let frontend_use =
+        first_sign(reader, file, &FRONTEND_COMMANDS).or_else(|| first_sign(reader, file, &FRONTEND_MODULES));
+    let Some(place) = frontend_use else { return };
+
+    let is_first =
+        seen_setups.insert((model.setup(collector.source_path(place)), is_playbook(collector, place)));
+    if is_first && !is_evaluated(collector, place) {
+        collector.add(DoubtReach::BareMachines, firewall_doubt(place));
     }
 }
 
@@ -172,6 +187,8 @@ fn denied_ports(reader: &Reader<'_>, file: FileId) -> Vec<DeniedPort> {
 }
 
 /// Returns `true` if kraftlint has evaluated ufw or firewalld for a node near `place`.
+///
+/// A playbook counts as evaluated for any host that is written in an inventory. Otherwise, the host or node must have a recorded firewall.
 fn is_evaluated(collector: &DoubtCollector<'_>, place: Span) -> bool {
     let model = collector.model;
     let is_playbook = is_playbook(collector, place);

@@ -12,6 +12,9 @@ const PREFIXES: [&str; 4] = ["kafka.", "kafka.cfg.", "kafka.kraft.", "config."];
 pub(super) const SIGNS: [&str; 6] =
     ["KAFKA_", "afka_", ".properties", "controller.", "inter.broker.", "CLUSTER_ID"];
 
+/// The length up to which a key without a prefix, such as `cluster_id` or `NODE_ID`, may belong to another program.
+const MAX_AMBIGUOUS_KEY_LENGTH: usize = "cluster.id".len();
+
 /// Returns each key that occurs in `text`, with the range of its first occurrence.
 pub(super) fn named_in(text: &str) -> Vec<(&'static str, Range<usize>)> {
     let normalised = text.to_ascii_lowercase().replace('_', ".");
@@ -52,7 +55,7 @@ fn is_key(text: &str, normalised: &str, place: &Range<usize>) -> bool {
         // These need an assignment, or a regular expression such as `listeners.*`.
         "listeners" | "cluster.id" | "CLUSTER_ID" => after.starts_with('=') || after.starts_with(".*"),
         "node.id" | "broker.id" => true,
-        written => written.len() > "cluster.id".len(),
+        written => written.len() > MAX_AMBIGUOUS_KEY_LENGTH,
     }
 }
 

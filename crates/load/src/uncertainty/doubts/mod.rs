@@ -5,6 +5,7 @@
 //! Output to another file, a pipe or a variable does. In YAML for unknown tools, only commands, variables and sections for Kafka are
 //! considered.
 
+mod assignments;
 mod assumed;
 mod code;
 mod collector;
@@ -47,7 +48,9 @@ const FINDERS: &[fn(&mut DoubtCollector<'_>)] = &[
     assumed::find,
 ];
 
-/// Runs all finders, and adds their doubts to the model.
+/// Opens the files of other tools and the guides that add ACLs, runs all finders, and adds their doubts to the model.
+///
+/// If the finders exceed their budget, that is also recorded in [`Model::skipped_input`].
 pub(crate) fn add(
     reader: &mut Reader<'_>,
     model: &mut Model,

@@ -42,7 +42,7 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
 /// Adds a doubt about all pods for each kind of policy that `file` names, since its selectors cannot be read.
 fn find_in_other_tool(collector: &mut DoubtCollector<'_>, file: FileId) {
     let code = collector.reader.code(file);
-    // `enableNetworkPolicy` is a switch, and creates no policy.
+    // `enableNetworkPolicy` is a switch, and creates no policy. The first letter is left out to match `Enable` too.
     let is_switch = |start: usize| code.as_str().get(..start).is_some_and(|before| before.ends_with("nable"));
     for sign in KINDS {
         if let Some((start, _)) = code.as_str().match_indices(sign).find(|(start, _)| !is_switch(*start)) {
@@ -89,10 +89,12 @@ fn selector_labels(spec: &YamlValue) -> Vec<(String, String)> {
 
 fn is_in_other_namespace(model: &Model, policy: &YamlValue, node: &Node) -> bool {
     let node_namespace = node.process.and_then(|process| model.namespace(process));
-    // A policy in Istio's own namespace is for the whole mesh.
-    node_namespace.is_some_and(|node_namespace| {
-        !["", "istio-system", node_namespace].contains(&policy.str("metadata.namespace"))
-    })
+    let Some(node_namespace) = node_namespace else { return false };
+    match policy.str("metadata.namespace") {
+        // A policy without a namespace may be applied to any, and one in Istio's own namespace is for the whole mesh.
+        "" | "istio-system" => false,
+        policy_namespace => policy_namespace != node_namespace,
+    }
 }
 
 /// Returns `true` if the node's pod may have the `wanted` labels.

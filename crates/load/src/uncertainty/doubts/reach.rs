@@ -44,6 +44,7 @@ impl DoubtReach {
             | DoubtReach::Mounting(_) => true,
             DoubtReach::Pods => model.is_pod(node),
             DoubtReach::Containers => node.process.is_some() && !model.is_pod(node),
+            // Only a node whose installer is known has `keys_never_added_by_installer`.
             DoubtReach::Hosts => node.process.is_none() && node.keys_never_added_by_installer.is_empty(),
             DoubtReach::PlainHosts => node.process.is_none() && node.host.is_none(),
             DoubtReach::WithFile => node.process.is_none() || !node.mounted_files.is_empty(),
@@ -57,6 +58,7 @@ impl DoubtReach {
 
 /// Returns `true` if the node may reach a controller on another machine.
 fn has_remote_controller(model: &Model, node: &Node) -> bool {
+    // With an unknown list, only a node that uses the network of its machine is assumed to have one.
     let Some(controllers) = node.quorum_addresses() else { return node.stack != NetworkStack::Container };
     let mut hosts = controllers
         .iter()
@@ -66,6 +68,8 @@ fn has_remote_controller(model: &Model, node: &Node) -> bool {
 }
 
 /// Adds the [likely](kraftlint_model::uncertainty::doubts::DoubtCause::is_likely) doubts to the deployments within their reach.
+///
+/// For doubts that also apply outside containers, this first creates the setup's host deployment.
 pub(super) fn add_to_deployments(
     likely_doubts: Vec<(DoubtReach, Doubt)>,
     model: &mut Model,

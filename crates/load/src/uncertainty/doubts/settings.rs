@@ -17,9 +17,7 @@ struct KeySearch {
 /// The keys without which other settings do not work. Each is also searched for in upper case, as a variable or a constant.
 const KEY_SEARCHES: [KeySearch; 8] = [
     KeySearch {
-        applies: |model| {
-            model.nodes.iter().any(|node| !node.is_complete() && node.settings.get("super.users").is_some())
-        },
+        applies: has_incomplete_node_with_super_users,
         keys: &[
             "allow.everyone.if.no.acl.found",
             "principal.builder.class",
@@ -32,10 +30,7 @@ const KEY_SEARCHES: [KeySearch; 8] = [
         keys: &["SCRAM-SHA-256=[", "SCRAM-SHA-512=["],
     },
     KeySearch {
-        applies: |model| {
-            model.tools.iter().any(|tool| tool.file_settings().is_some())
-                || model.nodes.iter().any(|node| node.process.is_none() && uses_sasl(node))
-        },
+        applies: may_get_sasl_options_from_jvm,
         keys: &["java.security.auth.login.config", "org.apache.kafka.sasl.oauthbearer.allowed.urls"],
     },
     KeySearch {
@@ -49,10 +44,7 @@ const KEY_SEARCHES: [KeySearch; 8] = [
     KeySearch { applies: |model| !model.clients.is_empty(), keys: &["transaction.timeout"] },
     KeySearch { applies: |model| !model.connectors.is_empty(), keys: &["wal_level"] },
     KeySearch {
-        applies: |model| {
-            !model.clients.is_empty()
-                && model.nodes.iter().any(|node| node.settings.get("message.max.bytes").is_some())
-        },
+        applies: has_clients_and_message_limit,
         // The names that client libraries have for a producer's maximum message size.
         keys: &[
             "max.request.size",
@@ -71,6 +63,21 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     find_keys_outside_model(collector);
     find_spring_references(collector);
     find_exported_variables(collector);
+}
+
+fn has_incomplete_node_with_super_users(model: &Model) -> bool {
+    model.nodes.iter().any(|node| !node.is_complete() && node.settings.get("super.users").is_some())
+}
+
+/// Returns `true` if there is a tool with a settings file, or a node with SASL outside a container. Both may get JVM options.
+fn may_get_sasl_options_from_jvm(model: &Model) -> bool {
+    model.tools.iter().any(|tool| tool.file_settings().is_some())
+        || model.nodes.iter().any(|node| node.process.is_none() && uses_sasl(node))
+}
+
+fn has_clients_and_message_limit(model: &Model) -> bool {
+    !model.clients.is_empty()
+        && model.nodes.iter().any(|node| node.settings.get("message.max.bytes").is_some())
 }
 
 fn uses_sasl(node: &Node) -> bool {

@@ -52,7 +52,7 @@ fn find_overlooked_settings(collector: &mut DoubtCollector<'_>) {
 }
 
 /// Returns `true` if the overlooked settings list one of the node's voters. If either list is unknown, returns whether both are in the
-/// same deployment.
+/// same deployment. A voter is ignored if its name only resolves in another deployment, or if it is the only one and is local.
 fn may_join(overlooked: &OverlookedSettings, node: &Node) -> bool {
     let is_same_deployment =
         overlooked.process.zip(node.process).is_some_and(|(a, b)| a.deployment == b.deployment);
@@ -74,17 +74,24 @@ fn may_join(overlooked: &OverlookedSettings, node: &Node) -> bool {
 /// Returns `true` if the unread file may change the node, or define other nodes of its cluster.
 fn may_affect(collector: &DoubtCollector<'_>, unread: &UnreadDeployment, node: &Node) -> bool {
     let (model, file) = (collector.model, unread.span.file);
-    if (is_for_kubernetes(collector, unread) || is_ecs_or_nomad_task(collector, file))
-        && DoubtReach::Containers.includes(model, node)
-    {
+    let is_for_other_platform = is_for_kubernetes(collector, unread) || is_ecs_or_nomad_task(collector, file);
+    if is_for_other_platform && DoubtReach::Containers.includes(model, node) {
         // A file for another platform cannot change the container, but the nodes that it defines may join the cluster.
         return !has_controllers_in_containers(model, node)
             && mentions_remote_controller(collector.reader, file, node);
     }
 
+    may_define_or_change_node(collector, unread, node)
+        || mentions_remote_controller(collector.reader, file, node)
+}
+
+/// Returns `true` if the kind and the location of the unread file fit the way in which the node is deployed. For example, an operator's
+/// resource fits the nodes of operators in its folder, and a chart fits the nodes below its folder.
+fn may_define_or_change_node(collector: &DoubtCollector<'_>, unread: &UnreadDeployment, node: &Node) -> bool {
+    let (model, file) = (collector.model, unread.span.file);
     let is_same_folder =
         path::parent(collector.source_path(unread.span)) == path::parent(collector.source_path(node.anchor));
-    let may_define_node = match unread.kind {
+    match unread.kind {
         UnreadKind::Pod | UnreadKind::BrokenManifest(..) if model.is_pod(node) => {
             is_same_folder && node.operator_member.is_none()
         }
@@ -97,8 +104,7 @@ fn may_affect(collector: &DoubtCollector<'_>, unread: &UnreadDeployment, node: &
             path::parent(collector.source_path(unread.span)),
         ),
         _ => false,
-    };
-    may_define_node || mentions_remote_controller(collector.reader, file, node)
+    }
 }
 
 /// Returns `true` if the file describes containers for Amazon's ECS or for Nomad.
@@ -108,6 +114,7 @@ fn is_ecs_or_nomad_task(collector: &DoubtCollector<'_>, file: FileId) -> bool {
         || SIGNS.iter().any(|sign| collector.reader.code_contains(file, &[sign]))
 }
 
+/// Returns `true` if the unread file is for Kubernetes. A template, settings or a pod only is if its file has Kubernetes objects.
 fn is_for_kubernetes(collector: &DoubtCollector<'_>, unread: &UnreadDeployment) -> bool {
     match unread.kind {
         UnreadKind::Inventory

@@ -1,9 +1,7 @@
 //! Finds scripts, pipelines and env files that give another value to a variable of a compose file.
 
-use std::rc::Rc;
-
+use super::assignments::{Assignment, assignments_in, exports_by_script};
 use super::collector::{Doubt, DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
-use crate::shared::compose::compose_calls::RoutineAction;
 use crate::shared::compose::env_writers::may_write_env_file;
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::is_variable_name_char;
@@ -16,18 +14,36 @@ use kraftlint_reading::source::role_of;
 /// A value of a node that depends on a variable.
 struct DependentValue<'m> {
     node: &'m Node,
-    /// `None` for the number of replicas of the service.
-    key: Option<&'static str>,
+    purpose: ValuePurpose,
     value: &'m Text,
     /// The default in `${NAME:-default}`.
     default: Option<String>,
 }
 
-/// A value that a file gives to a variable.
-#[derive(Clone, Copy)]
-struct Assignment<'t> {
-    name: Slice<'t>,
-    value: &'t str,
+impl DependentValue<'_> {
+    /// Returns `true` if the node was checked with `value` for the variable: as the whole value, or as the default.
+    fn was_checked_with(&self, value: &str) -> bool {
+        let checked_value = self.value.as_str();
+        checked_value == value || (self.default.as_deref() == Some(value) && checked_value.contains(value))
+    }
+
+    /// Returns the doubt that an assignment at `place` raises about this value.
+    fn doubt(&self, place: Span) -> Doubt {
+        let (aspect, key) = match self.purpose {
+            ValuePurpose::Setting(key) => (DoubtAspect::Settings, Some(key)),
+            ValuePurpose::Replicas => (DoubtAspect::Count, None),
+        };
+        DoubtCause::Variable.may_change(aspect, place).with_subject(key)
+    }
+}
+
+/// What a value of a node configures.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ValuePurpose {
+    /// The setting with this key.
+    Setting(&'static str),
+    /// The number of replicas of the node's service.
+    Replicas,
 }
 
 /// A variable in a value, such as `${NAME:-default}`.
@@ -36,6 +52,7 @@ struct WrittenReference {
     default: Option<String>,
 }
 
+/// Adds a doubt for each critical setting or replica count of a container whose variable another file sets to a different value.
 pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     let (reader, model) = (collector.reader, collector.model);
     let other_files = files_outside_deployments(reader, model);
@@ -106,50 +123,6 @@ fn is_started_by_user(model: &Model, node: &Node) -> bool {
     starts.is_some_and(|starts| starts.strongest_evidence() == StartEvidence::User)
 }
 
-/// Returns, for each parsed script that runs Compose, the variables that it passes to Compose or to another routine.
-fn exports_by_script<'r>(reader: &'r Reader<'_>) -> HashMap<FileId, Vec<Assignment<'r>>> {
-    let mut by_file: HashMap<FileId, Vec<Assignment<'r>>> = HashMap::default();
-    for calls in reader.calls.iter() {
-        let file = calls.routine.file;
-        if role_of(reader.sources.name(file)) != Some(Role::Yaml) && calls.compose_calls().next().is_some() {
-            by_file.entry(file).or_default();
-        }
-    }
-
-    let (mut seen_lists, mut seen_names) = (HashSet::default(), HashSet::default());
-    for calls in reader.calls.iter() {
-        let Some(assignments) = by_file.get_mut(&calls.routine.file) else { continue };
-        let environments = calls.actions.iter().map(RoutineAction::environment);
-        for list in environments.flat_map(|environment| [&environment.exports, &environment.inherited]) {
-            if !seen_lists.insert(Rc::as_ptr(list)) {
-                continue;
-            }
-            for export in list.variables.values().flatten() {
-                // An included file may replace a value from make's `?=`. That file is read by Compose, or has a doubt of its own.
-                let may_be_replaced = export.is_default && !list.loads.is_empty();
-                if !may_be_replaced && seen_names.insert(export.name.span()) {
-                    assignments.push(Assignment { name: export.name.slice(), value: export.value.as_str() });
-                }
-            }
-        }
-    }
-    by_file
-}
-
-impl DependentValue<'_> {
-    /// Returns `true` if the node was checked with `value` for the variable: as the whole value, or as the default.
-    fn was_checked_with(&self, value: &str) -> bool {
-        let checked_value = self.value.as_str();
-        checked_value == value || (self.default.as_deref() == Some(value) && checked_value.contains(value))
-    }
-
-    /// Returns the doubt that an assignment at `place` raises about this value.
-    fn doubt(&self, place: Span) -> Doubt {
-        let aspect = if self.key.is_some() { DoubtAspect::Settings } else { DoubtAspect::Count };
-        DoubtCause::Variable.may_change(aspect, place).with_subject(self.key)
-    }
-}
-
 /// Returns the containers' values that depend on each variable.
 fn dependents_by_variable<'m>(
     model: &'m Model,
@@ -157,15 +130,16 @@ fn dependents_by_variable<'m>(
 ) -> HashMap<String, Vec<DependentValue<'m>>> {
     let mut dependents: HashMap<_, Vec<DependentValue<'_>>> = HashMap::default();
     for node in model.nodes.iter().filter(|node| DoubtReach::Containers.includes(model, node)) {
-        for (key, value) in checked_values(model, node) {
+        for (purpose, value) in checked_values(model, node) {
             for WrittenReference { name, default } in variables_in(sources, value) {
-                dependents.entry(name).or_default().push(DependentValue { node, key, value, default });
+                dependents.entry(name).or_default().push(DependentValue { node, purpose, value, default });
             }
         }
     }
 
     // Nodes that take their cluster id from the same variable agree, whatever its value is.
-    let is_for_id = |value: &DependentValue<'_>| value.key == Some("cluster.id");
+    let is_for_id = |value: &DependentValue<'_>| value.purpose == ValuePurpose::Setting("cluster.id");
+    // The values are in the order of their nodes, so it is enough to compare the first and the last.
     let is_shared = |values: &[DependentValue<'_>]| {
         values.first().map(|value| value.node) != values.last().map(|value| value.node)
     };
@@ -180,6 +154,7 @@ fn variables_in(sources: &Sources, value: &Text) -> Vec<WrittenReference> {
     const MAX_PREFIX_LENGTH: usize = 120;
     let place = value.place();
     let before = sources.file(place.file).bytes().get(..place.range().start).unwrap_or_default();
+    // The search goes back to the start of the line, or to the `}` of the previous variable.
     let prefix_length =
         before.iter().rev().take(MAX_PREFIX_LENGTH).take_while(|byte| !b"\n}".contains(byte)).count();
     let written = sources.text(Span::new(place.file, before.len() - prefix_length..place.range().end));
@@ -201,19 +176,19 @@ fn parse_reference(written: &str) -> WrittenReference {
     WrittenReference { name: name.to_owned(), default }
 }
 
-/// Returns the node's values for the [`CLUSTER_CRITICAL_KEYS`] and the number of replicas, each with its key. The latter has no key.
-fn checked_values<'m>(model: &'m Model, node: &'m Node) -> Vec<(Option<&'static str>, &'m Text)> {
+/// Returns the node's values for the [`CLUSTER_CRITICAL_KEYS`], its known cluster ids and the number of replicas.
+fn checked_values<'m>(model: &'m Model, node: &'m Node) -> Vec<(ValuePurpose, &'m Text)> {
     let mut values = Vec::new();
     for key in CLUSTER_CRITICAL_KEYS {
-        values.extend(node.settings.get(key).map(|setting| (Some(key), &setting.value)));
+        values.extend(node.settings.get(key).map(|setting| (ValuePurpose::Setting(key), &setting.value)));
     }
     for id in &node.cluster_ids {
         if let IdValue::Known(text) = &id.value {
-            values.push((Some("cluster.id"), text));
+            values.push((ValuePurpose::Setting("cluster.id"), text));
         }
     }
     let count = model.process_of(node).and_then(|process| process.workload().count.as_ref());
-    values.extend(count.map(|count| (None, count)));
+    values.extend(count.map(|count| (ValuePurpose::Replicas, count)));
     values
 }
 
@@ -243,23 +218,4 @@ fn may_reach_compose(reader: &Reader<'_>, file: FileId) -> bool {
 
 pub(super) fn is_for_direnv(file: &str) -> bool {
     path::file_name(file) == ".envrc"
-}
-
-/// Returns the assignments in a line, in the forms `A=1`, `A: 1` and `A ?= 1`.
-fn assignments_in(line: Slice<'_>) -> Vec<Assignment<'_>> {
-    let text = line.as_str();
-    let mut assignments = Vec::new();
-    for (operator_offset, _) in text.match_indices(['=', ':']) {
-        let (before, after) = text.split_at(operator_offset);
-        let before = before.trim_end_matches([' ', '?']);
-        let before_name = before.trim_end_matches(is_variable_name_char);
-        // `${A:-1}` only uses the variable.
-        if before_name.len() == before.len() || before_name.ends_with(['{', '$']) {
-            continue;
-        }
-        let value = after.trim_start_matches(['=', ':', ' ', '"', '\'']);
-        let value = value.split([' ', '"', '\'', ';', '\r']).next().unwrap_or_default();
-        assignments.push(Assignment { name: line.range(before_name.len()..before.len()), value });
-    }
-    assignments
 }

@@ -68,7 +68,7 @@ impl CheckedIdentities {
     ///
     /// If `identity` has no advertised listeners, the ids are compared instead.
     pub(super) fn contains(&self, identity: &WrittenIdentity) -> bool {
-        let voters = HashSet::from_iter(identity.values(IdentityKey::Voters).flat_map(tokens));
+        let voters = HashSet::from_iter(identity.values(IdentityKey::Voters).flat_map(value_tokens));
         let quorums = Vec::from_iter(voters.iter().filter_map(|voter| self.members_by_voter.get(voter)));
         if quorums.is_empty() {
             return false;
@@ -84,16 +84,17 @@ impl CheckedIdentities {
 /// Returns the tokens of `value`, both before and after its variables were expanded.
 fn written_and_expanded_tokens(value: &Text, sources: &Sources) -> Vec<Token> {
     let source_text = sources.text(value.place());
+    // The source text may include the name and quotes, as in `KAFKA_NODE_ID="${ID}"`.
     let written_value = source_text.rsplit('=').next().unwrap_or_default().trim_matches(['"', '\'']);
 
-    let mut all_tokens = tokens(written_value);
-    all_tokens.extend(tokens(value.as_str()));
+    let mut all_tokens = value_tokens(written_value);
+    all_tokens.extend(value_tokens(value.as_str()));
     all_tokens
 }
 
 /// Returns the tokens of `value`, without loopback addresses if it has another address. Any node may also advertise `localhost`.
 fn distinguishing_tokens(value: &str) -> Vec<Token> {
-    let mut tokens = tokens(value);
+    let mut tokens = value_tokens(value);
     if hosts_and_ports(value).any(|(host, _)| !address::is_loopback(host)) {
         tokens.retain(|token| !matches!(token, Token::Address(host, _) if address::is_loopback(host)));
     }
@@ -101,7 +102,7 @@ fn distinguishing_tokens(value: &str) -> Vec<Token> {
 }
 
 /// Returns a token for the whole `value`, followed by one for each address in it that has a host.
-fn tokens(value: &str) -> Vec<Token> {
+fn value_tokens(value: &str) -> Vec<Token> {
     let mut tokens = vec![Token::Text(value.trim().to_owned())];
     for (host, port) in hosts_and_ports(value) {
         if !host.is_empty() {

@@ -1,4 +1,4 @@
-//! Decides which files are searched for overlooked nodes.
+//! Opens the files that are searched for overlooked nodes, and lists those to skip: reported, already read, or not deployed as written.
 //!
 //! A file of an unknown format is only searched if its name suggests settings, as `kafka.compose` or `start.ps1` does.
 
@@ -23,6 +23,8 @@ const DOCUMENT_EXTENSIONS: [&str; 14] = [
 ];
 
 /// Opens the files with roles or voters that no reader has opened. Reading every file would be slow, so the name must suggest settings.
+///
+/// Also opens the files in `reader.full_of_nuls`, and empties that list. Files that git ignores stay closed.
 pub(super) fn open_remaining_files(reader: &mut Reader<'_>) {
     let files = reader.files;
     for name in files.listed(&may_have_settings) {
@@ -172,6 +174,9 @@ fn is_deselected(reader: &Reader<'_>, name: &str) -> bool {
 fn is_kafka_sample(reader: &Reader<'_>, file: FileId) -> bool {
     let source = reader.sources.file(file);
     let parsed = properties::parse_file(file, source.content());
-    let node = standalone::build_node(file, source.name(), "", &parsed, VersionSet::all(), false);
+    // Only the settings of this node are used, so its folder does not matter.
+    let (folder, is_used_verbatim) = ("", false);
+    let node =
+        standalone::build_node(file, source.name(), folder, &parsed, VersionSet::all(), is_used_verbatim);
     is_sample(&node.settings)
 }

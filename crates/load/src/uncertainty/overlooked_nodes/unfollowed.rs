@@ -1,4 +1,5 @@
 //! Finds files that change or format a node, but that no reader has applied to it: Compose overlays and scripts for Windows.
+//! Such a script also gets a note that it is unused.
 
 use crate::shared::prelude::*;
 use kraftlint_model::Platform;

@@ -49,7 +49,9 @@ impl MissingFileInspector<'_> {
         let mut folder = folder.to_owned();
         loop {
             let absolute = self.absolute(&folder);
-            let is_last = self.is_repository_root(&folder) || matches!(path::file_name(&absolute), "" | "..");
+            // The top is `/` or, if the working directory is unknown, that directory or a path that already leads out of it.
+            let is_top = matches!(path::file_name(&absolute), "" | "..");
+            let is_last = self.is_repository_root(&folder) || is_top;
             let parent = path::join(&folder, "..");
             folders.push(folder);
             if is_last {

@@ -1,4 +1,5 @@
-//! Checks which of the paths that deployments mount or include exist.
+//! Checks which of the paths that deployments mount or include exist, lists the files in mounted folders, and opens the READMEs
+//! that may explain a missing folder.
 
 mod inspector;
 mod missing_files;
@@ -14,6 +15,8 @@ const VARIABLES_NAMING_FILES: [&str; 4] =
     ["KAFKA_OPTS", "EXTRA_ARGS", "KAFKA_JMX_OPTS", "KAFKA_SSL_KEYSTORE_FILENAME"];
 
 /// Returns the files and folders that deployments refer to but that are missing, and the files in mounted folders.
+///
+/// Also opens the README of each node that mounts a missing folder.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> ReferencedPaths {
     let files = reader.files;
     let paths = ReferencedPaths {

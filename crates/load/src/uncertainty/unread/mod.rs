@@ -33,7 +33,7 @@ pub(crate) use prose::without_prose;
 /// Returns the unread deployments, at most one for each file.
 ///
 /// `candidates` are the discovered files that are not for Compose, and `unused_inventories` the Ansible inventories that gave no node.
-/// `notes` must be sorted by path.
+/// `notes` must be sorted by path. The entries in `reader.log.unread` are moved into the result.
 pub(crate) fn find(
     reader: &mut Reader<'_>,
     model: &Model,
@@ -71,6 +71,7 @@ pub(crate) fn find(
     unread.splice(0..0, overlays::find(reader, model, manifests, &unread));
     unread.extend(scalers::find(reader, model, objects));
     unread.extend(helm::charts::find_unrendered(reader, manifests));
+    // In a manifest that is excluded from the applied objects, only pods and operator resources are still reported.
     unread.retain(|deployment| {
         !objects.is_excluded(deployment.span.file) || is_workload_or_resource(&deployment.kind)
     });

@@ -47,16 +47,21 @@ fn only_searches(command: &Command) -> bool {
 
 /// Blanks out the letters outside the keys and values that may have an effect.
 fn blank_ineffective_yaml(code: &mut [u8], reader: &Reader<'_>, file: FileId) {
-    let effective_parts = yaml_parts::effective_spans(&reader.yaml(file), reader.sources.name(file), true);
-    let end_of_file = Span::new(file, code.len()..code.len());
+    // The file is treated as configuration, in which everything but descriptions may have an effect.
+    let is_read_by_known_program = true;
+    let effective_parts =
+        yaml_parts::effective_spans(&reader.yaml(file), reader.sources.name(file), is_read_by_known_program);
 
     let mut prose_start = 0;
-    for part in effective_parts.into_iter().chain([end_of_file]) {
-        for byte in code.get_mut(prose_start..part.range().start).unwrap_or_default() {
-            if byte.is_ascii_alphabetic() {
-                *byte = b' ';
-            }
-        }
+    for part in effective_parts {
+        blank_letters(code.get_mut(prose_start..part.range().start).unwrap_or_default());
         prose_start = part.range().end;
+    }
+    blank_letters(code.get_mut(prose_start..).unwrap_or_default());
+}
+
+fn blank_letters(prose: &mut [u8]) {
+    for byte in prose.iter_mut().filter(|byte| byte.is_ascii_alphabetic()) {
+        *byte = b' ';
     }
 }

@@ -6,6 +6,7 @@ use crate::shared::search::name_uses::NameSearch;
 use kraftlint_model::Clusters;
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, Doubts};
 
+/// Adds the doubts about addresses that may be aliases and, if a command deploys a cluster from a URL, about the clients in Kubernetes.
 pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Doubts) {
     let model = search.model;
     for client in model.clients.iter().filter(|client| !is_pod(model, client)) {
@@ -104,7 +105,7 @@ fn applies_cluster_by_url(command: &Command) -> bool {
         return false;
     };
     let file = path::file_name(url.as_str().split('?').next().unwrap_or_default());
-    file.contains("kafka")
-        && !contains_any(file, &["operator", "crd"])
-        && (command.has_word("apply") || command.has_word("create"))
+    // A manifest such as `kafka-operator.yaml` installs an operator or its CRDs, and not a cluster.
+    let names_cluster = file.contains("kafka") && !contains_any(file, &["operator", "crd"]);
+    names_cluster && (command.has_word("apply") || command.has_word("create"))
 }

@@ -17,6 +17,7 @@ pub(super) fn find(search: &NameSearch<'_>, budget: &Budget, doubts: &mut Doubts
 }
 
 /// Adds a doubt for each command in a function that nothing calls, in the scripts that run Kafka's tools or kcat.
+/// The settings files that only such commands read get a doubt too.
 fn find_uncalled_functions(model: &Model, doubts: &mut Doubts) {
     let used_names = LazyCell::new(|| used_names(model));
     let mut uncalled = HashSet::default();
@@ -112,13 +113,14 @@ struct ExitGuard {
     guarded: Span,
 }
 
-/// Returns the script's first conditional `exit` or `exit 0`, if it tests for an empty variable.
+/// Returns the script's first conditional `exit` or `exit 0`, if it follows a test for an empty variable outside any function.
 fn exit_guard(sources: &Sources, script: &kraftlint_model::ScriptFile) -> Option<ExitGuard> {
     let commands = &script.actions.commands;
     let is_exit = |command: &Command| command.texts().eq(["exit"]) || command.texts().eq(["exit", "0"]);
     let exit_index = commands.iter().position(|command| command.is_conditional && is_exit(command))?;
     let test = commands.get(exit_index.checked_sub(1)?).filter(|test| script::function_of(test).is_none())?;
 
+    // The words of the test are `[`, `-z` and a reference such as `"$NAME"` or `"${NAME:-}"`.
     let [_, option, value, ..] = test.words.as_slice() else { return None };
     let written = sources.text(value.span);
     let name = written.trim_matches(['"', '$', '{', '}', ':', '-']);

@@ -1,5 +1,4 @@
-//! Records the assumption that a node runs with settings that only stand in for an unread file. Such settings give at most warnings,
-//! and never make a check hold.
+//! Records the assumption that a node runs with settings that only stand in for an unread file.
 
 use crate::shared::files::assumed::ProvisionalSettings;
 use crate::shared::prelude::*;
@@ -11,6 +10,7 @@ use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, Dou
 const DEFINING_KEYS: [&str; 3] =
     ["process.roles", "controller.quorum.voters", "controller.quorum.bootstrap.servers"];
 
+/// Adds the doubts for each container with provisional settings, unless a snapshot shows its real settings.
 pub(super) fn find(search: &NameSearch<'_>, doubts: &mut Doubts) {
     let settings_by_process = &search.reader.assumed.provisional;
     if settings_by_process.is_empty() {

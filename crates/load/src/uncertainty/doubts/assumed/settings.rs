@@ -1,4 +1,6 @@
 //! Records the assumption that a node, a client or a neighbour has no settings other than those in the files.
+//!
+//! Unread settings also cast doubt on which cluster a container is in, and an unknown image on what its variables mean.
 
 use crate::shared::prelude::*;
 use crate::shared::search::name_uses::NameSearch;
@@ -27,7 +29,12 @@ pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Do
     for cluster in clusters.iter().filter(|cluster| !cluster.is_complete && !cluster.is_declared) {
         add_unknown_address_doubts(model, cluster, doubts);
     }
+    add_client_doubts(model, doubts);
+    add_neighbour_doubts(model, doubts);
+}
 
+/// Adds the assumption to each client whose variables or settings are only partly known.
+fn add_client_doubts(model: &Model, doubts: &mut Doubts) {
     for (index, client) in model.clients.iter().enumerate() {
         let gap = client.settings_gap.as_ref().map(|gap| gap.reason.as_str());
         if let Some(why) = why_variables_are_incomplete(model, client.process).or(gap) {
@@ -37,7 +44,10 @@ pub(super) fn find(search: &NameSearch<'_>, clusters: &Clusters, doubts: &mut Do
             );
         }
     }
+}
 
+/// Adds the assumption to each incomplete neighbour whose container may have unread variables.
+fn add_neighbour_doubts(model: &Model, doubts: &mut Doubts) {
     for (index, neighbour) in
         model.neighbours.iter().enumerate().filter(|(_, neighbour)| !neighbour.is_complete)
     {
@@ -130,7 +140,7 @@ fn add_unknown_variable_doubts(node: &Node, doubts: &mut Doubts) {
         setting.mapped_key.is_some()
             && setting.origin != SettingOrigin::File
             && !setting.name.as_str().starts_with(SETTINGS_PREFIX)
-            && ConfigScope::ALL.into_iter().all(|scope| catalog::known_in(scope, setting.key()) == 0)
+            && !is_known_in_any_release(setting.key())
     };
     let names = node
         .settings
@@ -140,4 +150,9 @@ fn add_unknown_variable_doubts(node: &Node, doubts: &mut Doubts) {
     let text = "kraftlint assumes that the image passes the variable on to Kafka. The image is unknown, and its own \
         scripts may read it.";
     doubts.add(Doubt::assumed(DoubtedClaim::AsWritten, text), names);
+}
+
+fn is_known_in_any_release(key: &str) -> bool {
+    // `known_in` returns a bit mask of the releases that have the key.
+    ConfigScope::ALL.into_iter().any(|scope| catalog::known_in(scope, key) != 0)
 }

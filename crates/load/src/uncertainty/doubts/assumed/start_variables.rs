@@ -1,4 +1,5 @@
-//! Records the assumption that a variable of a compose file keeps its value, although the command that starts the project may override it.
+//! Records the assumption that a variable of a compose file keeps its value, although a start script or a missing `--env-file`
+//! may override it.
 
 use crate::shared::compose::compose_calls::ComposeCall;
 use crate::shared::compose::known_starts;

@@ -5,6 +5,7 @@ use std::cell::LazyCell;
 use super::settings::no_other_settings;
 use super::start_variables::{find_values_set_by_missing_env_files, find_values_set_by_start_scripts};
 use crate::shared::prelude::*;
+use crate::shared::search::name_uses::NameSearch;
 use crate::uncertainty::doubts::collector::{DoubtCollector, DoubtReach};
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, DoubtedProgram, Doubts};
 use kraftlint_model::{UnreadKind, cluster_by_node};
@@ -41,43 +42,67 @@ fn find_edits_by_unread_files(collector: &mut DoubtCollector<'_>) {
     let node_clusters = LazyCell::new(|| cluster_by_node(clusters, model));
 
     for file in unread.map(|unread| unread.span.file) {
-        let (name, code) = (reader.sources.name(file), reader.code(file));
-        let has_in_code = |word: &str| {
-            let mut starts = code.as_str().match_indices(word).map(|(offset, _)| offset);
-            starts.any(|offset| search.is_in_effect(Span::new(file, offset..offset + word.len())))
-        };
-        let appends = has_in_code(">>") && code.as_str().split(">>").skip(1).any(may_name_settings);
-        if !appends && !EDITORS.into_iter().any(has_in_code) {
+        let code = reader.code(file);
+        let editor = UnreadEditor { search, file, code: code.as_str() };
+        if !editor.edits_files() {
             continue;
         }
 
-        let has_edited_file = |node: &&Node| {
-            node.process.is_none() && has_in_code(path::file_name(reader.sources.name(node.anchor.file)))
-        };
-        for node in
-            collector.nodes_near(&DoubtReach::All, Span::new(file, 0..0)).into_iter().filter(has_edited_file)
-        {
-            if !collector.budget.spend_steps(code.as_str().len()) {
+        let why = format!("{} changes its file and was not read", path::file_name(reader.sources.name(file)));
+        for node in collector.nodes_near(&DoubtReach::All, Span::new(file, 0..0)) {
+            let is_edited =
+                node.process.is_none() && editor.uses(path::file_name(reader.sources.name(node.anchor.file)));
+            if !is_edited {
+                continue;
+            }
+            if !collector.budget.spend_steps(editor.code.len()) {
                 return;
             }
-            let doubts = &mut collector.doubts;
-            let why = format!("{} changes its file and was not read", path::file_name(name));
-            let changed = node.settings.iter().filter(|setting| has_in_code(setting.key()));
-            let text = format!("kraftlint assumes that {node} keeps this value, but {why}.");
-            let values = changed.map(|setting| DoubtTarget::Text(setting.value.place()));
-            doubts.add(Doubt::assumed(DoubtedClaim::AsWritten, text), values);
-            doubts.add(
-                no_other_settings(DoubtedProgram::Node(node.node_ref), &node.name, &why),
-                [DoubtTarget::Node(node.node_ref)],
-            );
+            add_setting_doubts(node, &editor, &why, &mut collector.doubts);
 
             // If the id or the quorum is edited, the file may be the basis for several nodes.
-            if ["node.id", "broker.id", "controller.quorum."].into_iter().any(has_in_code) {
+            if ["node.id", "broker.id", "controller.quorum."].into_iter().any(|key| editor.uses(key)) {
                 let text = format!("kraftlint assumes that {node} runs on one machine only, but {why}.");
                 let cluster = node_clusters.get(node.node_ref).copied().flatten().map(DoubtTarget::Cluster);
-                doubts.add(Doubt::assumed(DoubtedClaim::AllNodes { is_likely: false }, text), cluster);
+                collector
+                    .doubts
+                    .add(Doubt::assumed(DoubtedClaim::AllNodes { is_likely: false }, text), cluster);
             }
         }
+    }
+}
+
+/// Records the assumptions that `node` keeps the value of each key that `editor` names, and gains no other settings.
+fn add_setting_doubts(node: &Node, editor: &UnreadEditor<'_, '_>, why: &str, doubts: &mut Doubts) {
+    let changed = node.settings.iter().filter(|setting| editor.uses(setting.key()));
+    let text = format!("kraftlint assumes that {node} keeps this value, but {why}.");
+    let values = changed.map(|setting| DoubtTarget::Text(setting.value.place()));
+    doubts.add(Doubt::assumed(DoubtedClaim::AsWritten, text), values);
+    doubts.add(
+        no_other_settings(DoubtedProgram::Node(node.node_ref), &node.name, why),
+        [DoubtTarget::Node(node.node_ref)],
+    );
+}
+
+/// An unread script or template, which may edit the property file of a node.
+struct UnreadEditor<'a, 'c> {
+    search: &'a NameSearch<'a>,
+    file: FileId,
+    /// The [code](Reader::code) of the file.
+    code: &'c str,
+}
+
+impl UnreadEditor<'_, '_> {
+    /// Returns `true` if the code has `word` in a place where it has an effect.
+    fn uses(&self, word: &str) -> bool {
+        let mut starts = self.code.match_indices(word).map(|(offset, _)| offset);
+        starts.any(|offset| self.search.is_in_effect(Span::new(self.file, offset..offset + word.len())))
+    }
+
+    /// Returns `true` if the code appends to a file that may have settings, or runs one of the [`EDITORS`].
+    fn edits_files(&self) -> bool {
+        let appends = self.uses(">>") && self.code.split(">>").skip(1).any(may_name_settings);
+        appends || EDITORS.into_iter().any(|editor| self.uses(editor))
     }
 }
 

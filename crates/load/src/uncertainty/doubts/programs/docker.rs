@@ -20,6 +20,7 @@ pub(super) fn find_in_command(collector: &mut DoubtCollector<'_>, command: &Comm
             }
         }
     }
+    // Both `docker service scale kafka=3` and `docker compose up --scale=kafka=3`.
     if command.has_word_with("scale") {
         for (service, count) in
             command.texts().filter_map(|word| word.trim_start_matches("--scale=").split_once('='))
@@ -29,6 +30,7 @@ pub(super) fn find_in_command(collector: &mut DoubtCollector<'_>, command: &Comm
     }
 
     if matches!(UnwrappedCommand::new(command).texts()[..], [_, "network", "connect", ..]) {
+        // The container is the last word of `docker network connect NETWORK CONTAINER`.
         add_reachable_name(collector, command.words.last().map(|word| word.text.slice()));
     } else if command.value("--link").or(command.value("--pod")).is_some() {
         add_reachable_name(collector, command.value("--name").or(command.value("--link")));

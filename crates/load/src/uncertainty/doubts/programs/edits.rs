@@ -1,7 +1,6 @@
-//! Finds commands and Ansible tasks that edit the settings of nodes.
+//! Finds commands in shell scripts, and in templates of them, that may edit the settings or the replica count of nodes.
 
 use crate::shared::prelude::*;
-use crate::shared::yaml::value::YamlValue;
 use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollector, DoubtReach};
 use crate::uncertainty::doubts::keys;
 use kraftlint_model::uncertainty::doubts::CLUSTER_CRITICAL_KEYS;
@@ -12,11 +11,6 @@ const READ_ONLY_PROGRAMS: [&str; 10] =
 
 /// The length of the shortest pattern that is looked for in values. A shorter one would match too many of them.
 const MIN_PATTERN_LENGTH: usize = 3;
-
-/// The Ansible modules that change a file in place.
-const FILE_MODULES: [&str; 4] = ["blockinfile:", "ini_file:", "lineinfile:", "replace:"];
-/// The Ansible modules that change a Kubernetes object.
-const KUBERNETES_MODULES: [&str; 3] = ["k8s:", "k8s_json_patch:", "k8s_scale:"];
 
 /// Finds the commands of `script` that may edit a property file or a YAML file.
 pub(super) fn find_in_script(collector: &mut DoubtCollector<'_>, script: &Script) {
@@ -49,6 +43,7 @@ pub(super) fn find_in_templates(collector: &mut DoubtCollector<'_>) {
         let source = reader.sources.file(file);
         let is_shell =
             by_name::has_shell_shebang(source.bytes()) || path::file_name(source.name()).contains(".sh.");
+        // Terraform's templates are searched as text by `other_tools`.
         if is_shell && by_name::is_template(source.name()) && !collector.is_for_other_tool(file) {
             find_in_script(collector, &reader.script(file));
         }
@@ -93,67 +88,25 @@ pub(super) fn add_key_doubts(
 }
 
 /// Returns the keys in `words`, except those that the model already has from `file`.
-fn unfollowed_keys(collector: &DoubtCollector<'_>, file: FileId, words: &[&str]) -> Vec<&'static str> {
-    // A regular expression escapes the dots of a key, as in `node\.id`.
+pub(super) fn unfollowed_keys(
+    collector: &DoubtCollector<'_>,
+    file: FileId,
+    words: &[&str],
+) -> Vec<&'static str> {
+    // An escaped line break separates words, and a regular expression escapes the dots of a key, as in `node\.id`.
     let named = keys::named_in(&words.join(" ").replace("\\n", " ").replace('\\', ""));
     named.into_iter().map(|(key, _)| key).filter(|key| !collector.is_key_followed(file, key)).collect()
 }
 
-/// Finds the Ansible tasks that edit a property file or a Kubernetes object.
-pub(super) fn find_in_tasks(collector: &mut DoubtCollector<'_>) {
-    let reader = collector.reader;
-    for file in reader.sources.ids().filter(|file| by_name::is_read_as_yaml(reader.sources.name(*file))) {
-        let edits_file = reader.mentions(file, &FILE_MODULES) && reader.mentions(file, &[".properties"]);
-        if !edits_file && !reader.mentions(file, &KUBERNETES_MODULES) {
-            continue;
-        }
-        for tasks in YamlValue::documents(&reader.yaml(file)).iter().filter(|root| !root.list().is_empty()) {
-            for (_, task) in tasks.walk() {
-                find_in_task(collector, task);
-            }
-        }
-    }
-}
-
-/// Adds the doubts for a `task` that uses one of the [`FILE_MODULES`] or [`KUBERNETES_MODULES`].
-fn find_in_task(collector: &mut DoubtCollector<'_>, task: &YamlValue) {
-    for (module, _) in task.entries() {
-        // The name may include a collection, as in `ansible.builtin.lineinfile`.
-        let is_module = |name: &&str| name.strip_suffix(':') == module.as_str().rsplit('.').next();
-        let reach = if KUBERNETES_MODULES.iter().any(is_module) {
-            DoubtReach::Pods
-        } else if FILE_MODULES.iter().any(is_module) {
-            DoubtReach::WithFile
-        } else {
-            continue;
-        };
-
-        let words = words_of_task(task);
-        for key in unfollowed_keys(collector, module.file(), &words) {
-            collector.add(reach.clone(), DoubtCause::Edit.may_set(key, module.span()));
-        }
-        if reach == DoubtReach::Pods && words.iter().any(|word| word.contains("replicas")) {
-            let doubt = DoubtCause::Edit.may_change(DoubtAspect::Count, module.span());
-            // Any word may be the name of the workload or of its manifest.
-            for word in &words {
-                collector.add(DoubtReach::Pods, doubt.clone().with_workload(Some(path::file_name(word))));
-            }
-        }
-    }
-}
-
-/// Returns the keys and values below the entries of a task, except for the task's `name`.
-fn words_of_task(task: &YamlValue) -> Vec<&str> {
-    let parts =
-        task.entries().iter().filter(|(key, _)| key.as_str() != "name").flat_map(|(_, part)| part.walk());
-    parts.flat_map(|(key, value)| [key, value.as_str()]).collect()
-}
-
 /// Finds edits of property files that have no `key=value`, such as `sed -i s/9093/9094/ server.properties` and
 /// `cat more >> server.properties`.
+///
+/// An appended file may change any critical key of a nearby node, and `sed` those that its expression may match. Nodes that the
+/// script itself defines, and keys that the model already has from it, are skipped.
 fn find_property_edits(collector: &mut DoubtCollector<'_>, script: &Script) {
     for edit in script.edits().iter().filter(|edit| is_named_like_server_config(edit.file.as_str())) {
         let place = edit.words.first().unwrap_or(&edit.file).span();
+        // Without an operand, `cat` appends its input, such as a here-document, and not a file.
         let appends_file = edit.appends && edit.program() == "cat" && edit.words.len() > 1;
         if !appends_file && !edit.is_sed() {
             continue;
@@ -162,11 +115,11 @@ fn find_property_edits(collector: &mut DoubtCollector<'_>, script: &Script) {
         if edit.words.iter().any(|word| word.as_str().contains('=')) {
             continue;
         }
-        for node in collector
-            .nodes_near(&DoubtReach::WithFile, place)
-            .into_iter()
-            .filter(|node| node.anchor.file != place.file)
-        {
+        for node in collector.nodes_near(&DoubtReach::WithFile, place) {
+            let is_defined_by_this_script = node.anchor.file == place.file;
+            if is_defined_by_this_script {
+                continue;
+            }
             for key in CLUSTER_CRITICAL_KEYS {
                 let Some(setting) = node.settings.get(key) else { continue };
                 let replaces = edit.is_sed() && edit.may_change(key, setting.value.as_str());
@@ -190,7 +143,10 @@ fn find_yaml_replacements(collector: &mut DoubtCollector<'_>, script: &Script) {
     {
         let place = file.span();
         for node in collector.nodes_near(&DoubtReach::All, place) {
-            if node.process.is_none() || !collector.has_name(node, path::file_name(file.as_str())) {
+            // A manifest or a compose file defines containers, and the command only changes those in the file that it names.
+            let is_in_edited_file =
+                node.process.is_some() && collector.has_name(node, path::file_name(file.as_str()));
+            if !is_in_edited_file {
                 continue;
             }
             let has_pattern = |key: &&str| {

@@ -9,6 +9,7 @@ use crate::uncertainty::doubts::collector::{DoubtAspect, DoubtCause, DoubtCollec
 /// Options and patch paths with which kubectl may change settings without naming them.
 const OPAQUE_CHANGES: [&str; 6] = ["--patch-file", "--from=", "/env/", "/args", "/command", "envFrom"];
 
+/// Adds the doubts for a kubectl command that may change settings, replica counts, files, Service names or local ports.
 pub(super) fn find_in_kubectl_call(
     collector: &mut DoubtCollector<'_>,
     command: &Command,
@@ -77,7 +78,8 @@ fn patched_count(command: &Command) -> Option<u32> {
     rest.trim_start_matches(PUNCTUATION).split(['}', ',', ' ', '\n']).next()?.parse().ok()
 }
 
-/// Adds the doubts for `kubectl edit`, `patch` or `set` on one object.
+/// Adds the doubts for `kubectl edit`, `patch` or `set` on one object: about the keys that the command names, the number of replicas,
+/// settings that it may change without naming them, and the ports of a quorum's Service. The object must match a nearby pod.
 fn add_patch_doubts(collector: &mut DoubtCollector<'_>, command: &Command, object: NamedObject<'_>) {
     let NamedObject { kind, name, .. } = object;
     let pods = collector.nodes_near(&DoubtReach::Pods, command.span);
@@ -91,6 +93,7 @@ fn add_patch_doubts(collector: &mut DoubtCollector<'_>, command: &Command, objec
     // With `-f`, the object is identified by the name of its manifest.
     let file = command.value("-f").map(|file| path::file_name(file.as_str()));
     let Some(name) = name.or(file) else { return };
+    // The field as it is written in JSON, in the path of a JSON patch, and in block and flow YAML.
     if mentions_any(&["\"replicas", "/replicas", " replicas:", "{replicas:"]) {
         match file {
             Some(_) => {
@@ -125,6 +128,7 @@ fn reaches_quorum_through(node: &Node, service: &str) -> bool {
         .is_some_and(|list| list.as_str().split(['@', '.', ':', ',']).any(|part| part == service))
 }
 
+/// Adds a doubt for each critical key that a Helm command names and, if it installs a release, about the names of its Services.
 pub(super) fn find_in_helm_call(
     collector: &mut DoubtCollector<'_>,
     command: &Command,
@@ -141,6 +145,7 @@ pub(super) fn find_in_helm_call(
     }
 }
 
+/// Adds a doubt for each critical key that a Kustomize command names, and for each workload whose replicas it sets.
 pub(super) fn find_in_kustomize_call(collector: &mut DoubtCollector<'_>, command: &Command) {
     edits::add_key_doubts(collector, &DoubtReach::Pods, command, None);
     // `kustomize edit set replicas NAME=3` changes the number of pods.

@@ -1,6 +1,7 @@
 //! Finds what each command may change, with one function for each program. To be found in YAML, a new program also needs a word in
 //! `uncertainty::commands::COMMAND_KEYWORDS`.
 
+mod ansible_tasks;
 mod docker;
 mod edits;
 mod kubernetes;
@@ -15,6 +16,7 @@ use crate::shared::shell::resolved::UnwrappedCommand;
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::text::HOLE;
 
+/// Adds the doubts for the commands in scripts, script templates, Ansible tasks, READMEs and Dockerfiles.
 pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     let deployment_files = collector.model.non_kubernetes_files();
     for (origin, script) in collector.model.all_scripts() {
@@ -34,7 +36,7 @@ pub(super) fn find(collector: &mut DoubtCollector<'_>) {
         }
     }
     edits::find_in_templates(collector);
-    edits::find_in_tasks(collector);
+    ansible_tasks::find(collector);
     owners::find_in_guides(collector);
     owners::find_in_images(collector);
 }

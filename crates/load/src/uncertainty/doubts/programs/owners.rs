@@ -59,6 +59,7 @@ fn permission_doubts(command: &Command) -> Vec<Doubt> {
     let Some(program) = program else { return Vec::new() };
     let (options, operands): (Vec<&str>, Vec<&str>) = words.partition(|word| word.starts_with('-'));
     let owner_or_mode = operands.first().copied().unwrap_or_default();
+    // A path of `None` is unknown, so its doubt applies to any path.
     let paths: Vec<_> =
         if is_indirect { vec![None] } else { operands.into_iter().skip(1).map(path_pattern).collect() };
 
@@ -71,7 +72,7 @@ fn permission_doubts(command: &Command) -> Vec<Doubt> {
     doubts
 }
 
-/// Returns what `program` may change. A `chmod` that may grant write access also counts as a change of owners.
+/// Returns what `program` may change. A `chmod` that may grant write access, or is recursive, also counts as a change of owners.
 fn changed_aspects(program: &str, options: &[&str], owner_or_mode: &str) -> &'static [DoubtAspect] {
     let has_option = |letters: &[char]| options.iter().any(|option| option.contains(letters));
     match program {
@@ -79,6 +80,7 @@ fn changed_aspects(program: &str, options: &[&str], owner_or_mode: &str) -> &'st
             &[DoubtAspect::Owners, DoubtAspect::Modes]
         }
         "chmod" => &[DoubtAspect::Modes],
+        // These two only matter with `-o` (owner), `-g` (group) or `-m` (mode).
         "install" | "mkdir" if !has_option(&['o', 'g', 'm']) => &[],
         _ => &[DoubtAspect::Owners],
     }

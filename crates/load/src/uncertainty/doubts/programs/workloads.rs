@@ -30,6 +30,7 @@ pub(super) fn named_objects<'c>(call: &DeployToolCall<'c>) -> Vec<NamedObject<'c
     // `set` has a subcommand before the objects, as in `kubectl set env sts/a KEY=value`.
     for word in call.arguments.iter().copied().skip(usize::from(call.verb == "set")) {
         match word.split_once(b'/') {
+            // An assignment such as `KEY=a/b` names no object.
             _ if word.as_str().contains('=') => {}
             Some((prefix, name)) => {
                 objects.push(NamedObject { kind: prefix.as_str(), name: name.known_str(), namespace })

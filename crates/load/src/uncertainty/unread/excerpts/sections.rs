@@ -16,13 +16,17 @@ pub(super) struct SectionTracker<'t> {
 
 impl<'t> SectionTracker<'t> {
     /// Moves on to `line` of `masked_text`, and returns `true` if it begins a new section. `setting` is the setting on that line.
+    ///
+    /// A section begins at a delimiter, at a line that is indented less than the first setting of the current section, and at a setting
+    /// that is written to another file than the previous one.
     pub(super) fn advance(
         &mut self,
         line: StrippedLine<'t>,
         masked_text: &str,
         setting: Option<&KeyMention>,
     ) -> bool {
-        let before_line = masked_text.get(..line.range_of("").start).unwrap_or_default();
+        let line_start = line.range_of("").start;
+        let before_line = masked_text.get(..line_start).unwrap_or_default();
         let indentation = before_line.len() - before_line.trim_end_matches([' ', '\t']).len();
 
         // Template tags may have any indentation, unless they form a key such as `{{ name }}:`.
@@ -56,6 +60,7 @@ fn output_file(line: &str) -> Option<&str> {
 fn is_delimiter(line: &str) -> bool {
     // `<<:` is YAML's merge key.
     let starts_here_document = line.contains("<<") && !line.starts_with("<<:");
+    // A line of only capital letters, such as `EOF`, is taken for the end marker.
     let ends_here_document = line.bytes().all(|byte| byte.is_ascii_uppercase());
     line.starts_with("---") || starts_here_document || ends_here_document
 }

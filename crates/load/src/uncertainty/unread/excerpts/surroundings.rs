@@ -34,9 +34,11 @@ impl<'a> ExcerptContext<'a> {
             return false;
         }
 
+        // The search covers the parent of the template's role or application, and so includes the roles next to it.
         let folder = node.folder.strip_suffix("templates").unwrap_or(&node.folder).trim_end_matches('/');
         let searched_folder = path::parent(by_name::application_root(folder));
         let id_line_counts = self.id_line_counts.get_or_init(|| self.count_id_lines());
+        // One of the counted lines is that of the excerpt itself.
         id_line_counts.get(searched_folder).is_none_or(|count| *count == 1)
     }
 

@@ -8,7 +8,7 @@ use crate::shared::search::kafka_signs::StrippedLine;
 use kraftlint_knowledge::image::variable::without_prefix;
 use kraftlint_knowledge::kafka::placeholder;
 
-/// The keys that are extracted, because the six main checks compare them.
+/// The keys that are extracted, because rules compare their values.
 const COMPARED_KEYS: [&str; 11] = [
     "node.id",
     "cluster.id",
@@ -119,10 +119,11 @@ pub(super) fn find_mention(
 
 /// Returns the compared key that `name` spells, such as `node.id` for `KAFKA_NODE_ID` or for the regular expression `node\.id`.
 fn compared_key(name: &str) -> Option<&'static str> {
-    let variable = match name.strip_prefix("KAFKA_KRAFT_").or_else(|| without_prefix(name)) {
-        None if name == "CLUSTER_ID" => Some(name),
-        unprefixed => unprefixed,
-    };
+    // `CLUSTER_ID` is the only variable that is recognised without a prefix.
+    let variable = name
+        .strip_prefix("KAFKA_KRAFT_")
+        .or_else(|| without_prefix(name))
+        .or((name == "CLUSTER_ID").then_some(name));
     let key = match variable {
         Some(variable) => variable.to_ascii_lowercase().replace('_', "."),
         None => name.replace('\\', ""),
@@ -160,6 +161,7 @@ fn leading_value(line: StrippedLine<'_>, rest: &str, is_edit: bool) -> Option<Ra
     let mut value = rest.strip_suffix(after_value)?;
 
     let is_complete = match after_value.strip_prefix(QUOTES) {
+        // Other text after the quote continues the value, as in `"kafka-"$ID`.
         Some(after_quote) => after_quote.is_empty() || after_quote.starts_with([' ', ',', '}']),
         // `|` and `#` are common delimiters for `sed`, as in `s|old|node.id=1|`.
         None => {

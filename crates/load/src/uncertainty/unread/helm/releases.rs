@@ -10,7 +10,7 @@ const KEYWORD_GROUPS: [&[&str]; 2] = [&["helm", "chart", "Chart"], &["kafka", "k
 
 /// Returns the location of the first Kafka chart that `file` installs, ignoring comments.
 pub(super) fn find_in_file(reader: &Reader<'_>, file: FileId) -> Option<Span> {
-    // These two checks rule out most files before they are parsed.
+    // The keywords and a search of the raw text rule out most files before `reader.code` parses them.
     if !KEYWORD_GROUPS.iter().all(|keywords| reader.mentions(file, keywords)) {
         return None;
     }
