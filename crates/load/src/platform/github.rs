@@ -21,6 +21,7 @@ pub(super) fn projects(workflow: &WorkflowFile<'_, '_>, root: NodeId) -> Vec<Com
         .collect()
 }
 
+/// Returns the project of the job `name`, or `None` if none of its `services` runs Kafka.
 fn read_job(
     workflow: &WorkflowFile<'_, '_>,
     root: NodeId,
@@ -37,13 +38,7 @@ fn read_job(
     let container = node_at_path(tree, job, &["container"]);
     let mut steps = service_for_steps(workflow, name, container);
     let step_nodes = sequence_items(tree, node_at_path(tree, job, &["steps"]));
-    let scopes = step_nodes.into_iter().chain(container).chain([job, root]);
-    for variable in scopes.flat_map(|scope| env_variables(tree, scope)) {
-        // Steps may set the same variable to different values. The first one is kept.
-        if !steps.environment.iter().any(|existing| existing.name.as_str() == variable.name.as_str()) {
-            steps.environment.push(variable);
-        }
-    }
+    add_new_variables(tree, &mut steps, step_nodes.into_iter().chain(container).chain([job, root]));
 
     // With `docker run --network ${{ job.container.network }}`, a step does not need the published port.
     let joins_job_network = steps_contain_any(tree, job, &[".network }}", ".network}}"]);
@@ -58,7 +53,18 @@ fn read_job(
     if !steps_contain_any(tree, job, &["/etc/hosts"]) {
         services.push(steps);
     }
-    workflow.project(name.as_str(), services)
+    workflow.job_project(name.as_str(), services)
+}
+
+/// Adds the variables in the `env` of each of the `scopes` that `service` does not have yet.
+///
+/// Steps may set the same variable to different values. The first one is kept.
+fn add_new_variables(tree: &YamlTree, service: &mut ComposeService, scopes: impl Iterator<Item = NodeId>) {
+    for variable in scopes.flat_map(|scope| env_variables(tree, scope)) {
+        if !service.environment.iter().any(|existing| existing.name.as_str() == variable.name.as_str()) {
+            service.environment.push(variable);
+        }
+    }
 }
 
 /// Reads one entry of a job's `services`. Returns `None` if it has no image.

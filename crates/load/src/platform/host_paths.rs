@@ -22,6 +22,7 @@ struct MatchedMount {
 
 /// Points the mounts of server property files at the matching checked files. Shell scripts mounted into the same containers follow.
 ///
+/// Each match is recorded in `reader.assumed`.
 /// If the mounts of a file may be different copies of it, the file is only recorded as perhaps mounted.
 pub(super) fn redirect_mounts(reader: &mut Reader<'_>, model: &mut Model) {
     let mut mounts_by_server_file = Groups::default();
@@ -61,10 +62,9 @@ fn matched_mounts(reader: &Reader<'_>, model: &Model) -> Vec<MatchedMount> {
             let MountSource::Bind(path, _) = &mount.source else { continue };
             let may_be_config_or_script =
                 contains_any(mount.target.as_str(), &["conf", ".properties", ".sh"]);
-            if !may_be_config_or_script
-                || mount.source_in_project().is_some()
-                || !path.as_str().starts_with(['/', '~', HOLE])
-            {
+            let is_host_path =
+                mount.source_in_project().is_none() && path.as_str().starts_with(['/', '~', HOLE]);
+            if !may_be_config_or_script || !is_host_path {
                 continue;
             }
 

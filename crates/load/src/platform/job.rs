@@ -17,18 +17,25 @@ pub(super) struct WorkflowFile<'w, 'r> {
 
 impl WorkflowFile<'_, '_> {
     /// Returns the project of a job in this file, or `None` if none of its `services` runs Kafka.
-    pub(super) fn project(&self, job_name: &str, services: Vec<ComposeService>) -> Option<ComposeProject> {
+    pub(super) fn job_project(
+        &self,
+        job_name: &str,
+        services: Vec<ComposeService>,
+    ) -> Option<ComposeProject> {
         let kafka = self.find_kafka(&services)?;
         let network = ComposeNetwork {
             name: Text::decoded(NETWORK, kafka.name.span()),
             is_shared: false,
             fixed_name: None,
+            // The runner creates a bridge network, which published ports reach.
             maps_ports: Some(true),
             is_overlay: false,
             subnets: Vec::new(),
         };
         Some(ComposeProject {
             folder: path::parent(self.path).to_owned(),
+            // This folder does not exist. Nodes are named after their start folder, so `ci.yml/test` and `ci.yml/e2e` keep the nodes
+            // of two jobs in one file apart.
             start_folder: Some(path::join(self.path, job_name)),
             files: vec![self.file],
             services,

@@ -23,6 +23,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, model: &Model, named_files: &
         return Vec::new();
     }
 
+    // This note stands for the named files that `read_deployment` does not note as used.
     for name in named_files {
         reader.log.note(name, false, "no image that runs Kafka on its own");
     }
@@ -40,6 +41,7 @@ fn remove_possibly_used(model: &Model, files: &mut Vec<String>) {
     let node_folders: HashSet<&str> = model.nodes.iter().map(|node| node.folder.as_str()).collect();
     let node_ancestors: HashSet<&str> =
         node_folders.iter().flat_map(|folder| path::upwards(folder).chain([""])).collect();
+    // `images/kafka/` is near a node in or below `images/`, and near a node whose own folder contains it.
     let is_near_node = |folder: &str| {
         node_ancestors.contains(path::parent(folder))
             || path::upwards(folder).any(|ancestor| node_folders.contains(ancestor))
@@ -101,6 +103,7 @@ fn service_for_image(reader: &mut Reader<'_>, name: &str, code: &Text) -> Option
         network_mode: Some(Text::hole(place)),
         replicas: Some(Text::hole(place)),
         ports_incomplete: true,
+        // Whoever runs the image may also prepare its volumes.
         has_pre_start_steps: true,
         ..ComposeService::with_name(file_name, code.file())
     })

@@ -100,6 +100,7 @@ fn property_files_in_image(process: &Process) -> impl Iterator<Item = String> {
     paths.filter(|file| process.mount_at(file).is_none())
 }
 
+/// Reads the Dockerfiles that are not among `used_dockerfiles`, and that git does not ignore.
 fn unused_dockerfiles(reader: &mut Reader<'_>, used_dockerfiles: &HashSet<String>) -> Vec<UnusedDockerfile> {
     let mut unused = Vec::new();
     for name in reader.files.listed(&|name| by_name::dockerfile_variant(name).is_some()) {

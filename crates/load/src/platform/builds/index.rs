@@ -1,5 +1,8 @@
 //! Collects the builds of images by name, and picks the one that a container, a pod or a `FROM` line refers to.
 
+use super::ranking::{
+    local_name, nearness, rank_for_container, rank_for_pod, tag_selects_other_program, unique_best_build,
+};
 use super::recipes::{self, ImageRecipe};
 use crate::options::FolderOptions;
 use crate::shared::files::reader::contains_any_word;
@@ -10,12 +13,6 @@ use kraftlint_knowledge::image::reference::{ImageReference, has_repository};
 use kraftlint_knowledge::kafka::mention;
 use kraftlint_reading::compose::ServiceBuild;
 use kraftlint_reading::text::HOLE;
-
-/// The tag of an image that is named without one.
-const DEFAULT_TAG: &str = "latest";
-
-/// The characters between the words of a tag such as `1.0-web`.
-const TAG_SEPARATORS: [char; 3] = ['-', '_', '.'];
 
 /// Whether a Dockerfile that nothing builds is assumed to be for the image with the name of its folder.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -104,10 +101,15 @@ impl ImageBuilds {
 
         let rank = |recipe: &ImageRecipe| rank_for_container(recipe, &wanted, folder);
         let best_without_kafka = self.recipes_without_kafka(wanted.name).filter_map(rank).max();
-        unique_best_build(recipes, &|recipe| rank(recipe).filter(|rank| Some(*rank) > best_without_kafka))
+        unique_best_build(recipes, &|recipe| {
+            rank(recipe).filter(|rank| best_without_kafka.is_none_or(|rival| *rank > rival))
+        })
     }
 
     /// Returns the nearest build of an image that a pod in `folder` runs, unless different Dockerfiles match equally well.
+    ///
+    /// A Dockerfile that the user has declared wins. Otherwise, an official image has no build, nor has one whose tag suggests another
+    /// program than Kafka.
     pub(crate) fn for_pod(
         &self,
         image: &str,
@@ -119,7 +121,9 @@ impl ImageBuilds {
             return Some(build);
         }
         let recipes = self.with_kafka.get(wanted.name)?;
-        if wanted.is_official() || self.tag_selects_other_program(&wanted, recipes) {
+        if wanted.is_official()
+            || tag_selects_other_program(&wanted, recipes, self.recipes_without_kafka(wanted.name))
+        {
             return None;
         }
 
@@ -127,6 +131,9 @@ impl ImageBuilds {
     }
 
     /// Returns the likeliest build of the base image of a Dockerfile in `folder`. That image need not contain Kafka.
+    ///
+    /// A Dockerfile that the user has declared wins. Otherwise the repository, then the tag and then the nearness decide, and an
+    /// official image has no build.
     pub(crate) fn for_base_image(
         &self,
         image: &str,
@@ -146,6 +153,7 @@ impl ImageBuilds {
         if wanted.is_official() { None } else { Some(&best.build) }
     }
 
+    /// Returns the build that `[images]` in `kraftlint.toml` declares for the repository of `image`.
     fn declared_build(
         &self,
         image: &ImageReference<'_>,
@@ -157,26 +165,6 @@ impl ImageBuilds {
 
     fn recipes_without_kafka(&self, name: &str) -> std::slice::Iter<'_, ImageRecipe> {
         self.without_kafka.get(name).map(Vec::as_slice).unwrap_or_default().iter()
-    }
-
-    /// Returns `true` if the tag of `wanted` suggests another program than Kafka.
-    ///
-    /// Some teams publish all of their programs in one repository, as `shop:1.0-web` and `shop:1.0-kafka`.
-    fn tag_selects_other_program(&self, wanted: &ImageReference<'_>, kafka_recipes: &[ImageRecipe]) -> bool {
-        let tag = wanted.tag.unwrap_or(DEFAULT_TAG);
-        let similarity = |recipe: &ImageRecipe| tag_similarity(recipe, tag);
-        let best_without_kafka = self.recipes_without_kafka(wanted.name).map(similarity).max();
-        if best_without_kafka > kafka_recipes.iter().map(similarity).max() {
-            return true;
-        }
-
-        let has_kafka_in_tag = |recipe: &ImageRecipe| {
-            ImageReference::parse(&recipe.image).tag.is_some_and(mention::contains_kafka)
-        };
-        let may_be_kafka = mention::contains_kafka(wanted.name)
-            || mention::contains_kafka(tag)
-            || tag.contains([HOLE, '$', '{']);
-        !may_be_kafka && kafka_recipes.iter().all(has_kafka_in_tag)
     }
 }
 
@@ -196,6 +184,8 @@ fn declared_builds(reader: &mut Reader<'_>, image_names: &HashSet<String>) -> Ha
 }
 
 /// Returns the recipes of all services and, if any Dockerfile mentions Kafka, those in scripts and pipelines.
+///
+/// If `infer_from_folder` says so, each remaining Dockerfile that mentions Kafka gets a recipe that is named after its folder.
 fn all_recipes(
     reader: &Reader<'_>,
     model: &Model,
@@ -219,6 +209,7 @@ fn all_recipes(
     recipes
 }
 
+/// Returns the paths of the Dockerfiles that mention Kafka or Confluent's `cp-server`, and that git does not ignore.
 fn dockerfiles_mentioning_kafka(reader: &Reader<'_>) -> Vec<String> {
     let mut files = reader.files.listed(&|name| by_name::dockerfile_variant(name).is_some());
     files.retain(|name| {
@@ -234,75 +225,4 @@ fn has_kafka(reader: &mut Reader<'_>, build: &ServiceBuild) -> bool {
     image::identify(&built.base, reader.options.for_homes(build.folder.as_deref()).images).is_kafka()
         || built.release_mentions.iter().any(|text| !mention::find_releases(text.as_str()).is_empty())
         || file.is_some_and(|file| dockerfiles::installs_kafka(reader, file))
-}
-
-/// How well a recipe matches an image. Greater is better, and the fields are compared in this order.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Rank {
-    nearness: usize,
-    has_exact_tag: bool,
-}
-
-/// Returns `None` unless `recipe` builds the repository of `wanted`, with a tag that may be the same.
-fn rank_for_container(recipe: &ImageRecipe, wanted: &ImageReference<'_>, folder: &str) -> Option<Rank> {
-    let built = ImageReference::parse(&recipe.image);
-    let [built_tag, wanted_tag] = [built.tag, wanted.tag].map(|tag| tag.unwrap_or(DEFAULT_TAG));
-    let has_exact_tag = built_tag == wanted_tag;
-    let may_have_tag = has_exact_tag
-        || script::may_expand_to(built_tag, wanted_tag)
-        || script::may_expand_to(wanted_tag, built_tag);
-    if !may_have_tag || local_name(&built) != local_name(wanted) {
-        return None;
-    }
-    Some(Rank { nearness: nearness(recipe, folder)?, has_exact_tag })
-}
-
-/// Returns `None` if `recipe` builds the image for another registry or namespace than that of `wanted`.
-fn rank_for_pod(recipe: &ImageRecipe, wanted: &ImageReference<'_>, folder: &str) -> Option<Rank> {
-    let built = ImageReference::parse(&recipe.image);
-    // An image often gets its registry later, from `docker tag` or a variable.
-    let may_get_any_registry = built.namespace.is_empty() || built.namespace.contains([HOLE, '$']);
-    if built.namespace != wanted.namespace && !may_get_any_registry {
-        return None;
-    }
-    Some(Rank { nearness: nearness(recipe, folder)?, has_exact_tag: built.tag == wanted.tag })
-}
-
-/// Returns the build with the highest rank, or `None` if recipes with different Dockerfiles share that rank.
-fn unique_best_build<'r>(
-    recipes: &'r [ImageRecipe],
-    rank: &dyn Fn(&ImageRecipe) -> Option<Rank>,
-) -> Option<&'r ServiceBuild> {
-    let best = recipes.iter().filter_map(rank).max()?;
-    let mut builds = recipes.iter().filter(|recipe| rank(recipe) == Some(best)).map(|recipe| &recipe.build);
-    let first = builds.next()?;
-    builds.all(|other| other.dockerfile_path() == first.dockerfile_path()).then_some(first)
-}
-
-/// Returns the length of the path that `folder` shares with the build context of `recipe`.
-fn nearness(recipe: &ImageRecipe, folder: &str) -> Option<usize> {
-    Some(path::common_folder(recipe.build.folder.as_deref()?, folder).len())
-}
-
-/// How similar two tags are. Greater is more similar, and the fields are compared in this order.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct TagSimilarity {
-    is_equal: bool,
-    shared_words: usize,
-}
-
-fn tag_similarity(recipe: &ImageRecipe, tag: &str) -> TagSimilarity {
-    let built_tag = ImageReference::parse(&recipe.image).tag.unwrap_or(DEFAULT_TAG);
-    let shared_words = tag
-        .split(TAG_SEPARATORS)
-        .filter(|word| word.chars().all(char::is_alphabetic))
-        .filter(|word| built_tag.split(TAG_SEPARATORS).any(|built_word| built_word == *word))
-        .count();
-    TagSimilarity { is_equal: built_tag == tag, shared_words }
-}
-
-/// Returns the repository of `image` without the host that Docker or Podman adds by default.
-fn local_name<'r>(image: &ImageReference<'r>) -> &'r str {
-    let hosts = ["docker.io/library/", "docker.io/", "localhost/"];
-    hosts.iter().find_map(|host| image.repository.strip_prefix(host)).unwrap_or(image.repository)
 }

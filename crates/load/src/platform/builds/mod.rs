@@ -5,6 +5,7 @@
 
 mod by_hand;
 mod index;
+mod ranking;
 mod recipes;
 
 pub(super) use index::{ImageBuilds, InferFromFolderName};
@@ -14,7 +15,9 @@ use kraftlint_knowledge::image::reference::ImageReference;
 use kraftlint_model::BuildSource;
 use kraftlint_reading::compose::ServiceBuild;
 
-/// Gives each Docker container that only names its image the build of that image. Pods already have their builds.
+/// Gives each Docker container that only names its image the build of that image.
+///
+/// Pods already have their builds, and only get their `build_source` set.
 pub(super) fn link_containers_to_builds(
     reader: &mut Reader<'_>,
     model: &mut Model,
@@ -31,6 +34,7 @@ pub(super) fn link_containers_to_builds(
         match builds.for_container(image, folder, reader.options_of_process(process)) {
             Some(build) => explicit_builds.push((process_ref, build.clone())),
             None if !builds.has_recipe_for(image) => without_recipe.push(process_ref),
+            // Something builds an image of this name, so its Dockerfile is not guessed.
             None => {}
         }
     }

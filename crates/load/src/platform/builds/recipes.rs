@@ -1,4 +1,6 @@
 //! Finds how images are built: by Compose services, `docker build` commands, Skaffold artifacts and GitHub workflows.
+//!
+//! For a Dockerfile that none of these builds, the context and the image's name can be inferred from its location.
 
 use std::rc::Rc;
 
@@ -13,7 +15,8 @@ use kraftlint_reading::source::is_makefile;
 use kraftlint_reading::text::HOLE;
 
 /// The options of `docker build` that take no value.
-const FLAGS: [&str; 8] = ["--force-rm", "--load", "--no-cache", "--pull", "--push", "--quiet", "--rm", "-q"];
+const OPTIONS_WITHOUT_VALUE: [&str; 8] =
+    ["--force-rm", "--load", "--no-cache", "--pull", "--push", "--quiet", "--rm", "-q"];
 
 /// The name of an image, and how it is built. The paths in `build` are as written until [`resolve_paths`] is applied.
 #[derive(Clone)]
@@ -95,6 +98,7 @@ fn parse_makefile_with_includes(reader: &Reader<'_>, makefile: FileId) -> Script
     script::parse_makefile(&script::text_of(makefile, source.as_str()), &read)
 }
 
+/// Returns the recipes of the build commands in `routines`, with their paths resolved.
 fn in_routines(reader: &Reader<'_>, role: Role, routines: &[Routine]) -> Vec<ImageRecipe> {
     let mut recipes = Vec::new();
     let mut visited_steps = HashSet::default();
@@ -153,13 +157,16 @@ fn recipe_per_name<'n>(names: impl Iterator<Item = &'n str>, build: &ServiceBuil
 /// Returns a recipe for each tag of `docker build -t IMAGE CONTEXT`, or `None` for any other command.
 fn from_build_command(resolved: &ResolvedCommand<'_>) -> Option<Vec<ImageRecipe>> {
     const PROGRAMS: [&str; 5] = ["buildah", "docker", "minikube", "nerdctl", "podman"];
-    let bare = resolved.unwrapped;
-    let is_build = bare.arguments.iter().take(2).any(|word| word.text.as_str() == "build");
-    if !PROGRAMS.contains(&bare.name()) || !is_build || resolved.command.only_starts_commands {
+    let command = resolved.unwrapped;
+    // The verb is the first argument in `docker build`, and the second in `docker buildx build` or `minikube image build`.
+    let is_build = command.arguments.iter().take(2).any(|word| word.text.as_str() == "build");
+    if !PROGRAMS.contains(&command.name()) || !is_build || resolved.command.only_starts_commands {
         return None;
     }
 
-    let call = DeployToolCall::parse_arguments(bare.arguments, |option| !FLAGS.contains(&option))?;
+    let call = DeployToolCall::parse_arguments(command.arguments, |option| {
+        !OPTIONS_WITHOUT_VALUE.contains(&option)
+    })?;
     let build = ServiceBuild {
         folder: call.arguments.last().map(|folder| strip_unknown_root(folder.as_str()).to_owned()),
         dockerfile: call.option_values(&["-f", "--file"]).last().map(Slice::to_text),
@@ -178,6 +185,7 @@ fn build_argument(written: Slice<'_>) -> (Text, Option<Text>) {
     }
 }
 
+/// Returns `value`, or a hole if it has an expression such as `{{.VERSION}}` or `${{ env.VERSION }}`.
 fn hole_if_templated(value: Slice<'_>) -> Text {
     if value.as_str().contains("{{") { Text::hole(value.span()) } else { value.to_text() }
 }

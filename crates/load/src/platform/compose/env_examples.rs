@@ -86,6 +86,8 @@ impl EnvExamples {
     }
 
     /// Adds the variables of the examples to the nodes of `project`. Their environments stay incomplete, as the real file may have more.
+    ///
+    /// Records that assumption in `reader`. If the missing file is `.env`, the variables of its example are no longer reported as unset.
     pub(super) fn add_to_project(
         &self,
         reader: &mut Reader<'_>,

@@ -74,12 +74,14 @@ fn is_placeholder(name: &str, value: &str) -> bool {
     if value.parse::<i64>().is_ok() && !is_secret_key(name) && !is_cluster_id {
         return false;
     }
+
+    // Numbers were accepted above, so a node id that gets here is a text such as `<id>`.
+    let is_invalid_node_id = ends_with_any(name, &nodes::ID_SUFFIXES);
     value.is_empty()
         || is_secret_key(name)
         || placeholder::is_redacted(value)
         || contains_any(value, &["/path/to", "path/to/", "/your/"])
-        // A node id is not a number if it gets here.
-        || ends_with_any(name, &nodes::ID_SUFFIXES)
+        || is_invalid_node_id
         || (is_cluster_id && cluster_id::canonical(value).is_err())
 }
 

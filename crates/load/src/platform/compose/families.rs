@@ -10,6 +10,7 @@ use kraftlint_reading::sort::DisjointSets;
 
 /// Returns each family as a list of indices into `projects`. A single project only forms a family if an env file names its stage.
 pub(super) fn find(projects: &[StartedProject]) -> Vec<Vec<usize>> {
+    // Projects are related if they get a node from the same place in a file. Hosts and projects without starts are left out.
     let mut users_by_node = Groups::default();
     for (index, StartedProject { project, starts, host, .. }) in projects.iter().enumerate() {
         if starts.all.is_empty() || host.is_some() {

@@ -1,4 +1,4 @@
-//! Makes a deployment for each way in which compose files are started.
+//! Reads the Compose projects, and makes a deployment for each way in which their files are started.
 //!
 //! `kraftlint_reading::compose` lists those ways. This module decides which of them are stages, and which are hosts of one cluster.
 
@@ -77,6 +77,8 @@ pub(super) fn find_projects(
 }
 
 /// Divides `projects` into hosts and stages, and adds a deployment for each of them to `model`.
+///
+/// Also links them to the earlier revision, and records their stages and the examples of env files in `model.compose`.
 pub(super) fn add_deployments(reader: &mut Reader<'_>, model: &mut Model, mut projects: Vec<StartedProject>) {
     for family in families::find(&projects) {
         hosts::assign_hosts(&reader.sources, &mut projects, &family);

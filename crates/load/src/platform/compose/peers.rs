@@ -24,7 +24,9 @@ struct MissingStage {
     kind: StageKind,
 }
 
-/// Appends a copy of each project for each stage that only its peers have.
+/// Appends a copy of each project for each stage that only its peers have, as far as the memory budget allows.
+///
+/// A copied project that has no stage yet becomes the unnamed stage of a new family.
 pub(super) fn add_missing_stages(reader: &mut Reader<'_>, projects: &mut Vec<StartedProject>) {
     let budget = Budget::default();
     for MissingStage { index, name, evidence, kind } in find_missing_stages(projects, &budget) {

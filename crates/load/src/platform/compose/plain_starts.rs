@@ -23,6 +23,8 @@ struct PlainStart {
 }
 
 /// Appends a project for each plain start, if the options ask for that. In any case, returns the kind of values that only they use.
+///
+/// A project that gets a plain start, and has no stage yet, becomes the unnamed stage of a new family.
 pub(super) fn add_plain_starts(
     reader: &mut Reader<'_>,
     projects: &mut Vec<StartedProject>,
@@ -89,16 +91,14 @@ fn plain_start(
     for start in projects().flat_map(|started| &started.starts.all) {
         known_starts.add(start, calls);
     }
-    let mut always_set = variable_names(first);
-    for names in projects().skip(1).map(variable_names) {
-        always_set.retain(|name| names.contains(name));
-    }
+    let mut always_set = variables_set_by_all(first, projects().skip(1));
     if always_set.is_empty() {
         return None;
     }
 
     let env_files = &first.project.env_files;
     let mut usages = plain_values::variable_usages(reader, &first.project.files, env_files);
+    // Keep the first use of each of those variables that has a value in `.env` or a default.
     usages
         .retain(|usage| usage.source != PlainValueSource::Nowhere && always_set.remove(usage.name.as_str()));
     if usages.is_empty() {
@@ -119,6 +119,18 @@ fn plain_start(
     let overridden: HashSet<&str> = usages.iter().map(|usage| usage.name.as_str()).collect();
     start.variables.retain(|(name, _)| !overridden.contains(name.as_str()));
     Some(PlainStart { origin, start, replaced })
+}
+
+/// Returns the names of the shell variables that `first` and all `others` were read with.
+fn variables_set_by_all<'p>(
+    first: &'p StartedProject,
+    others: impl Iterator<Item = &'p StartedProject>,
+) -> HashSet<&'p str> {
+    let mut shared = variable_names(first);
+    for names in others.map(variable_names) {
+        shared.retain(|name| names.contains(name));
+    }
+    shared
 }
 
 /// Returns the names of the shell variables that a project was read with, which are those of its first start.

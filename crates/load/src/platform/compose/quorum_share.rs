@@ -34,6 +34,7 @@ impl QuorumShare {
         let has_remote_voter = voter_hosts
             .iter()
             .any(|host| !address::stays_on_machine(host) && !local_names.contains(host.as_str()));
+        // A project with a node for each voter may be the whole cluster, even if it lists its voters by the address of the machine.
         let is_partial = has_remote_voter
             && nodes::in_project(project).count() < voter_hosts.len().max(MIN_NODES_OF_WHOLE_CLUSTER);
 
@@ -54,10 +55,11 @@ impl QuorumShare {
             return false;
         }
 
+        // Different ids or different advertised voters show different nodes. But with the same advertised voters, the ids do not count.
         let (hosts, other_hosts) = (&self.advertised_voter_hosts, &other.advertised_voter_hosts);
         let has_same_hosts = !hosts.is_empty() && hosts == other_hosts;
-        (are_set_and_disjoint(&self.node_ids, &other.node_ids) && !has_same_hosts)
-            || are_set_and_disjoint(hosts, other_hosts)
+        (are_nonempty_and_disjoint(&self.node_ids, &other.node_ids) && !has_same_hosts)
+            || are_nonempty_and_disjoint(hosts, other_hosts)
     }
 }
 
@@ -66,6 +68,6 @@ fn host_in_entry(entry: &str) -> String {
     address::host_of(entry.rsplit(['@', '/']).next().unwrap_or(entry)).to_owned()
 }
 
-fn are_set_and_disjoint(left: &BTreeSet<String>, right: &BTreeSet<String>) -> bool {
+fn are_nonempty_and_disjoint(left: &BTreeSet<String>, right: &BTreeSet<String>) -> bool {
     !left.is_empty() && !right.is_empty() && left.is_disjoint(right)
 }

@@ -13,7 +13,7 @@ const MAX_FILES_IN_TITLE: usize = 4;
 /// The parts of file names that say nothing about a stage.
 const GENERIC_WORDS: [&str; 7] = ["", "compose", "docker", "env", "sh", "yaml", "yml"];
 
-/// Sets the stage of each project in `family`, which is a list of indices into `projects`.
+/// Sets the `stage` and the `family` id of each project in `family`, which is a list of indices into `projects`.
 ///
 /// A stage with an empty name adds no prefix to the names of its nodes.
 pub(super) fn assign_stages(sources: &Sources, projects: &mut [StartedProject], family: &[usize]) {
@@ -122,7 +122,9 @@ pub(crate) fn distinguishing_word(file: &str, project_folder: &str) -> String {
 
     let folder_word = without_generic_words(path::file_name(path::parent(file)));
     match file_word.as_str() {
+        // `prod/compose.yml` and `prod/compose.override.yml` give `prod`.
         "" | "override" => folder_word,
+        // `prod/compose.eu.yml` gives `prod-eu`.
         _ if by_name::is_stage(&folder_word) => format!("{folder_word}-{file_word}"),
         _ => file_word,
     }

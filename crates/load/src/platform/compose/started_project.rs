@@ -74,7 +74,7 @@ pub(crate) fn read_project(
         start.read_project(project_name, reader.files, &mut reader.sources, reader.options.compose);
 
     // Only the files that this call has opened are logged, so that none is logged twice.
-    let is_new = |file: FileId| Some(file) > last_opened;
+    let is_new = |file: FileId| last_opened.is_none_or(|last| file > last);
     for (file, purpose) in results.used.into_iter().filter(|(file, _)| is_new(*file)) {
         reader.log.note(reader.sources.name(file), true, purpose);
     }

@@ -19,7 +19,7 @@ pub(super) fn is_used_unchanged(script: &Script, env_file: &Text) -> bool {
 
 /// Replaces the `--env-file` options of `run` with the variables in those files, if all of them can be read.
 ///
-/// Docker takes each line literally, and `--env` overrides it.
+/// Docker takes each line literally, and `--env` overrides it. The files are logged as used, and their names move to `run.other_options`.
 pub(super) fn inline_env_files(reader: &mut Reader<'_>, folder: &str, run: &mut DockerRun) {
     if run.env_files.is_empty() {
         return;
@@ -77,6 +77,7 @@ pub(super) fn fill_in_exported_values(script: &Script, run: &mut DockerRun) {
     }
 }
 
+/// Returns the value of `variable`, if `script` assigns it exactly once, in an unconditional `export`.
 fn exported_value<'s>(script: &'s Script, variable: &str) -> Option<&'s Text> {
     let mut exported = None;
     for command in &script.commands {

@@ -57,6 +57,7 @@ pub(crate) fn deployments(
         };
 
         networks::apply_commands(&mut project, &script);
+        // A `.container` file is a Podman Quadlet unit.
         if candidate.path.ends_with(".container") {
             for service in &mut project.services {
                 mark_quadlet_unknowns(reader, &candidate.path, service);
@@ -88,6 +89,7 @@ fn read_runs(reader: &mut Reader<'_>, candidate: &Candidate, script: &Script) ->
 
     let folder = pipelines::start_folder(&candidate.path);
     for run in &mut runs {
+        // An env file is only read for a script that leaves it as it is in the repository.
         if candidate.role == Role::Script
             && run.env_files.iter().all(|file| environment::is_used_unchanged(script, file))
         {
@@ -113,7 +115,7 @@ fn remove_repeated_runs(runs: &mut Vec<DockerRun>) {
 
 /// Marks what is unknown about the container of the Podman Quadlet unit at `unit_path`.
 fn mark_quadlet_unknowns(reader: &Reader<'_>, unit_path: &str, service: &mut ComposeService) {
-    // The owner of a volume depends on how Podman maps users.
+    // The owner of a volume depends on how Podman maps users. This flag tells the checks that the volumes may have been prepared.
     service.has_pre_start_steps = true;
 
     // Drop-in files are not read, and may add anything.

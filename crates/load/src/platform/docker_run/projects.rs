@@ -67,9 +67,11 @@ fn uniquely_named(runs: &[DockerRun]) -> Vec<&DockerRun> {
     let named_runs = Vec::from_iter(runs.iter().filter_map(|run| Some((service_name(run)?, run))));
     let mut unique = Vec::new();
     for (name, run) in &named_runs {
-        let rivals = named_runs.iter().filter(|(other_name, other)| {
-            other_name.as_str() == name.as_str() && (other.name.is_some() || run.name.is_none())
-        });
+        let competes_for_name = |other_name: &Text, other: &DockerRun| {
+            let is_outranked = run.name.is_some() && other.name.is_none();
+            other_name.as_str() == name.as_str() && !is_outranked
+        };
+        let rivals = named_runs.iter().filter(|(other_name, other)| competes_for_name(other_name, other));
         // Each run also matches itself.
         if rivals.count() == 1 {
             unique.push(*run);

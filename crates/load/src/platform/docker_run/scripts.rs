@@ -33,6 +33,7 @@ pub(super) fn in_file(reader: &Reader<'_>, candidate: &Candidate, file: FileId) 
     }
 }
 
+/// Parses a script, a makefile or a unit. The loops of a shell script are unrolled if its `docker run` commands need that.
 fn parse_script_file(reader: &Reader<'_>, file_path: &str, file: FileId) -> Arc<Script> {
     let script = reader.script(file);
     if !script::is_shell_script(file_path) {
@@ -101,10 +102,7 @@ fn split_at_removals(commands: Vec<Command>) -> Vec<Script> {
     let mut current = Script::default();
     let mut container_names = HashSet::<String>::default();
     for command in commands {
-        // The verb is the second word in `docker rm`, and the third in `docker container rm`.
-        let is_removal = command.texts().take(3).skip(1).any(|word| matches!(word, "kill" | "rm" | "stop"));
-        if is_removal && command.texts().any(|word| container_names.contains(word) || word.starts_with(HOLE))
-        {
+        if may_remove_any(&command, &container_names) {
             scripts.push(std::mem::take(&mut current));
             container_names.clear();
         }
@@ -113,6 +111,13 @@ fn split_at_removals(commands: Vec<Command>) -> Vec<Script> {
     }
     scripts.push(current);
     scripts
+}
+
+/// Returns `true` if `command` stops or removes one of the containers in `names`, or one with an unknown name, as in `docker rm $ID`.
+fn may_remove_any(command: &Command, names: &HashSet<String>) -> bool {
+    // The verb is the second word in `docker rm`, and the third in `docker container rm`.
+    let is_removal = command.texts().take(3).skip(1).any(|word| matches!(word, "kill" | "rm" | "stop"));
+    is_removal && command.texts().any(|word| names.contains(word) || word.starts_with(HOLE))
 }
 
 /// Divides the local steps of a CI job into groups whose containers run at the same time. A conditional step is a group of its own.

@@ -40,7 +40,8 @@ pub(super) fn from_run(
 
     let volumes = run.volumes.iter().map(|volume| replace_pwd_with_dot(reader, volume));
     service.mounts = volumes.filter_map(|volume| compose::parse_short_mount(&volume, folder)).collect();
-    // `run.mounts` has the `--mount` options that are not interpreted, so the owners of those volumes are unknown.
+    // This flag tells the checks that the volumes may have been prepared. Podman changes the owner of a `:U` volume, and `run.mounts`
+    // has the `--mount` options that are not interpreted.
     service.has_pre_start_steps = !run.mounts.is_empty() || run.volumes.iter().any(has_chown_option);
 
     set_network(&mut service, run);
@@ -122,6 +123,7 @@ fn other_options(run: &DockerRun) -> Vec<OtherOption> {
     for port in run.publishes.iter().filter(|port| port.known_str().is_none()) {
         add("--publish", port);
     }
+    // A volume is only listed if a part of it is unknown, or if it has another mode than `ro` or `rw`, as in `data:/data:Z`.
     for volume in &run.volumes {
         let mode = volume.as_str().split(':').nth(2).unwrap_or("rw");
         if volume.known_str().is_none() || !["ro", "rw"].contains(&mode) {

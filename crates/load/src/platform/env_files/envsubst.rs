@@ -45,16 +45,27 @@ pub(super) fn render_node(
         node.settings_gap.get_or_insert_with(|| InputGap::new(key, GapCause::Placeholder, message));
     }
 
+    apply_scripts(reader, &mut node, template, scripts, &environment);
+    Some((node, Arc::new(properties)))
+}
+
+/// Applies the edits, the server starts and the cluster ids in `scripts` to the `node` that was rendered from `template`.
+fn apply_scripts(
+    reader: &Reader<'_>,
+    node: &mut Node,
+    template: FileId,
+    scripts: &[FileId],
+    environment: &Environment,
+) {
     let template_name = path::file_name(reader.sources.name(template));
     for file in scripts {
         let script = reader.script(*file);
-        mark_edited_settings(&mut node, &script, template_name);
-        server_starts::apply_to_node(&mut node, &Vec::from_iter(&script.server_starts()));
-        if let Some(value) = cluster_id_value(&reader.sources, &script, &environment) {
+        mark_edited_settings(node, &script, template_name);
+        server_starts::apply_to_node(node, &Vec::from_iter(&script.server_starts()));
+        if let Some(value) = cluster_id_value(&reader.sources, &script, environment) {
             node.cluster_ids.extend(command_kinds::cluster_id_from_value(value));
         }
     }
-    Some((node, Arc::new(properties)))
 }
 
 /// The env files of a host or stage, and the variables that they set.

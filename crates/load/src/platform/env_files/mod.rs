@@ -11,6 +11,8 @@ mod projects;
 mod sourced;
 mod targets;
 
+use std::ops::Range;
+
 use super::compose::StartedProject;
 use super::machines::TemplatedMachines;
 use crate::shared::prelude::*;
@@ -42,24 +44,29 @@ pub(super) fn read_per_target(
     for project in sourced::compose_templates(reader, projects, &envsubst_scripts) {
         projects.push(StartedProject::new(project, ComposeStarts::default()));
     }
+    let envsubst_projects = runnable_project_count..projects.len();
     let groups = projects::group_by_base(projects);
     let templates = find_templates(reader, projects, &groups, candidates);
     let files_by_template = assign::env_files_by_template(reader, &templates, &env_files);
 
     let mut expansion = Expansion {
         candidates,
-        runnable_project_count,
         // A file such as `compose.yml.tpl` never runs as it is.
-        replaced: HashSet::from_iter(runnable_project_count..projects.len()),
+        replaced: HashSet::from_iter(envsubst_projects.clone()),
+        envsubst_projects,
         projects,
         budget: Budget::shared_by(files_by_template.len()),
         machines: TemplatedMachines::default(),
     };
     for (index, env_files) in files_by_template {
-        if let Some(Some(template)) = templates.get(index)
-            && !is_in_user_project(reader, template)
-        {
-            expansion.expand(reader, template, groups.get(index).map(Vec::as_slice), &env_files);
+        let Some(Some(template)) = templates.get(index) else { continue };
+        if is_in_user_project(reader, template) {
+            continue;
+        }
+        // The templates after those of the groups are property files.
+        match groups.get(index) {
+            Some(group) => expansion.expand_projects(reader, template, group, &env_files),
+            None => expansion.expand_property_file(reader, template, &env_files),
         }
     }
     expansion.finish()
@@ -80,7 +87,7 @@ fn is_in_user_project(reader: &Reader<'_>, template: &EnvTemplate) -> bool {
     is_named || reader.options_of_file(template.file).has_declared_projects
 }
 
-/// Returns an entry for each of the `groups` of projects, followed by one for each property file that contains a `$`.
+/// Returns an entry for each of the `groups` of projects, followed by one for each property file with a `$` that is no Jinja template.
 ///
 /// An entry is `None` if no env file can matter to it. It is kept so that the indices match those of `groups`.
 fn find_templates(
@@ -106,8 +113,8 @@ fn find_templates(
 struct Expansion<'a> {
     candidates: &'a [(Candidate, FileId)],
     projects: &'a mut Vec<StartedProject>,
-    /// The number of projects before those from files such as `compose.yml.tpl` were appended.
-    runnable_project_count: usize,
+    /// The indices of the projects from files such as `compose.yml.tpl`, which a script fills in with `envsubst`.
+    envsubst_projects: Range<usize>,
     /// The indices of the projects that their hosts or stages replace.
     replaced: HashSet<usize>,
     budget: Budget,
@@ -115,24 +122,33 @@ struct Expansion<'a> {
 }
 
 impl Expansion<'_> {
-    /// Reads `template` for each target among `env_files`. `group` has the indices of its projects, and is `None` for a property file.
-    fn expand(
+    /// Reads the property file `template` for each target among `env_files`, and adds the nodes to `machines`.
+    fn expand_property_file(
         &mut self,
         reader: &mut Reader<'_>,
         template: &EnvTemplate,
-        group: Option<&[usize]>,
         env_files: &[&TargetEnvFile],
     ) {
-        let Some(group) = group else {
-            let scripts = self.scripts_naming(reader, template);
-            let source = EnvTemplateSource::Properties { file: template.file, scripts: &scripts };
-            let targets = open_targets(reader, template, env_files);
-            let jobs = targets.into_iter().map(|target| TargetJob { source, target }).collect();
-            return run_jobs(reader, template, jobs, &self.budget, &mut self.machines);
-        };
-
+        let scripts = self.scripts_naming(reader, template);
+        let source = EnvTemplateSource::Properties { file: template.file, scripts: &scripts };
         let targets = open_targets(reader, template, env_files);
-        if group.iter().any(|index| *index >= self.runnable_project_count) && !targets.is_empty() {
+        let jobs = targets.into_iter().map(|target| TargetJob { source, target }).collect();
+        run_jobs(reader, template, jobs, &self.budget, &mut self.machines);
+    }
+
+    /// Reads the projects at the indices in `group` for each target among `env_files`.
+    ///
+    /// Stages are appended to `projects`, hosts are added to `machines`, and the projects that they replace are added to `replaced`.
+    fn expand_projects(
+        &mut self,
+        reader: &mut Reader<'_>,
+        template: &EnvTemplate,
+        group: &[usize],
+        env_files: &[&TargetEnvFile],
+    ) {
+        let targets = open_targets(reader, template, env_files);
+        let is_for_envsubst = group.iter().any(|index| self.envsubst_projects.contains(index));
+        if is_for_envsubst && !targets.is_empty() {
             reader.log.note(&template.path, true, "a template, filled in for each host");
         }
 

@@ -55,6 +55,7 @@ pub(super) fn apply_targets(
     for (target, indices) in targets.into_iter().zip(matches) {
         for (position, index) in indices.into_iter().enumerate() {
             let Some(started) = projects.get_mut(index) else { continue };
+            // If an env file matches several projects, only the first takes the plain name of the host or stage.
             let is_first_match = position == 0;
             if !target.is_stage {
                 let host = if is_first_match {
@@ -129,10 +130,15 @@ fn matching_projects(
 
     // The strongest evidence comes first, and the first criterion that any project meets decides.
     let criteria: [&dyn Fn(&StartedProject) -> bool; 5] = [
+        // A command passes the env file.
         &|started| env_file.is_some_and(|file| is_started_with(sources, started, file)),
+        // The env file has `COMPOSE_FILE`.
         &|started| has_file_names(sources, &started.project, &compose_files),
+        // `.env.prod` goes with `compose.prod.yml`.
         &|started| has_overlay_for(sources, &started.project, target),
+        // The project is not tied to another stage.
         &|started| !is_base_alone(started) && (may_use_any_overlay || has_no_stage(started)),
+        // Any project will do, but the base alone only if there is no other.
         &|started| !is_base_alone(started) || group.len() == 1,
     ];
     for meets_criterion in criteria {
@@ -194,7 +200,8 @@ fn has_overlay_for(sources: &Sources, project: &ComposeProject, target: &EnvTarg
 
 /// Reads `original` again with the env file of a stage, and returns the new project, which is called `name`.
 ///
-/// If `original` was already read with that file, it gets the name instead, and `None` is returned.
+/// If `original` was already read with that file, it gets the name instead, and `None` is returned. Otherwise, an `original`
+/// without starts gets one, so that it can form a family with the new stage.
 fn read_stage(
     reader: &mut Reader<'_>,
     original: &mut StartedProject,

@@ -1,4 +1,5 @@
-//! Sorts the env files of a compose file or property file into those of hosts, those of stages, and those that hosts share.
+//! Finds the variables that a compose file or property file uses for its servers, and sorts its env files into those of hosts, those
+//! of stages, and those that hosts share.
 
 use std::collections::BTreeMap;
 
@@ -73,6 +74,7 @@ impl EnvTemplate {
         EnvTemplate::new(sources, &[file], false)
     }
 
+    /// Adds the variables that `line` uses for a server to `server_variables`, and those for its node id to `id_variables`.
     fn add_variables(&mut self, line: StrippedLine<'_>) {
         // `- KAFKA_NODE_ID` without a value passes on the variable of that name.
         let bare_name = line.text.trim_matches(['-', ' ', ':']);
@@ -87,6 +89,7 @@ impl EnvTemplate {
         }
     }
 
+    /// Returns `true` if `file` sets a variable for the node id. If a service's env file is missing, `KAFKA_NODE_ID` counts too.
     pub(super) fn gets_node_id_from(&self, file: &TargetEnvFile) -> bool {
         file.variables.iter().any(|name| {
             self.id_variables.contains(name) || (self.lacks_env_file && is_node_id_variable(name))
@@ -117,6 +120,7 @@ impl EnvTemplate {
         hosts.values().flatten().map(|host| host_target(host, &shared)).collect()
     }
 
+    /// Sorts `files` into stages, hosts and shared files. A file such as `common.env` is dropped if it sets a node id.
     fn sort_by_name<'f>(&self, files: &[&'f TargetEnvFile]) -> SortedEnvFiles<'f> {
         let mut sorted = SortedEnvFiles::default();
         for file in files {
@@ -191,6 +195,7 @@ impl<'f> NamedEnvFile<'f> {
     }
 }
 
+/// Returns the target for `host`, with those of the `shared` files whose inventory includes it.
 fn host_target(host: &NamedEnvFile<'_>, shared: &[NamedEnvFile<'_>]) -> EnvTarget {
     let inherited = shared.iter().filter(|file| path::is_below(&host.inventory, &file.inventory));
     EnvTarget {
@@ -200,6 +205,7 @@ fn host_target(host: &NamedEnvFile<'_>, shared: &[NamedEnvFile<'_>]) -> EnvTarge
     }
 }
 
+/// Returns the target for `stage`. Its inventory already ends with its name, so its folder is derived from the parent of that.
 fn stage_target(stage: NamedEnvFile<'_>) -> EnvTarget {
     let host = Host::new(&stage.name, path::parent(&stage.inventory));
     EnvTarget {

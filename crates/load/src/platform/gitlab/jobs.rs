@@ -48,8 +48,14 @@ pub(super) fn with_services<'t>(pipeline: &Pipeline<'t>) -> Vec<Job<'t>> {
     // A nameless job without layers represents the pipeline's default services, in case no job here uses them.
     jobs.extend(JobDefinition { pipeline, layers: Vec::new() }.read(""));
 
+    retain_strongest_users(&mut jobs);
+    jobs
+}
+
+/// Keeps the jobs that, for at least one of their services, have the strongest [`ServiceUse`] of all jobs with that service.
+fn retain_strongest_users(jobs: &mut Vec<Job<'_>>) {
     let mut strongest_use: HashMap<NodeId, ServiceUse> = HashMap::default();
-    for job in &jobs {
+    for job in jobs.iter() {
         for service in &job.services {
             let strongest = strongest_use.entry(*service).or_insert(job.service_use);
             *strongest = job.service_use.max(*strongest);
@@ -58,7 +64,6 @@ pub(super) fn with_services<'t>(pipeline: &Pipeline<'t>) -> Vec<Job<'t>> {
     jobs.retain(|job| {
         job.services.iter().any(|service| strongest_use.get(service) == Some(&job.service_use))
     });
-    jobs
 }
 
 /// The YAML that defines one job.
@@ -143,8 +148,10 @@ impl<'t> JobDefinition<'_, 't> {
         variables
     }
 
+    /// Classifies the job `name`. `variables` are its own and those of the jobs that it extends, without the global ones.
     fn service_use(&self, name: &str, variables: &DeclaredVariables) -> ServiceUse {
         let Some(job) = self.layers.first() else { return ServiceUse::Template };
+        // GitLab never runs a hidden job such as `.kafka`.
         if name.starts_with('.') {
             return ServiceUse::Template;
         }

@@ -22,7 +22,7 @@ pub(super) fn projects(workflow: &WorkflowFile<'_, '_>) -> Vec<ComposeProject> {
     for job in jobs::with_services(&pipeline) {
         let services = services::read(&pipeline, &job);
         if seen_setups.insert(setup_key(&job, &services)) {
-            projects.extend(workflow.project(job.name, services));
+            projects.extend(workflow.job_project(job.name, services));
         }
     }
     projects

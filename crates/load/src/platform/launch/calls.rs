@@ -47,10 +47,12 @@ impl LaunchedProjects {
         projects
     }
 
+    /// Indexes `project` by its `first` file, and by the folder in which Compose finds it without `-f`, if there is one.
     fn add(&mut self, sources: &Sources, project: &Deployment, first: FileId) {
         let name = sources.name(first);
         self.by_file.insert(name.to_owned(), first);
 
+        // The start folder of a host's project only identifies that host, and no command runs in it.
         if let (Some(start_folder), None) = (&project.start_folder, &project.host) {
             self.by_folder.insert(start_folder.clone(), first);
         } else if compose::is_default_file(path::file_name(name)) {

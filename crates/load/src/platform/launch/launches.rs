@@ -90,6 +90,7 @@ impl ProjectStage {
     }
 }
 
+/// Builds the launches of all projects, and holds the lookup tables that they share.
 struct LaunchBuilder<'r> {
     /// The env file of each host on which any project runs.
     host_env_files: HashSet<String>,
@@ -103,7 +104,8 @@ struct LaunchBuilder<'r> {
 impl<'r> LaunchBuilder<'r> {
     /// Returns the launch of `project`, and gives the project the name that its commands agree on.
     ///
-    /// `ups` also has the commands that start the same files for another host or stage.
+    /// `ups` also has the commands that start the same files for another host or stage. If two revisions are compared, the launch lists
+    /// all of them, each with the disks that it would mount.
     fn build(
         &mut self,
         reader: &mut Reader<'_>,

@@ -22,6 +22,8 @@ const COMPOSE_WORDS: [&str; 4] = ["compose", "COMPOSE", "stack deploy", "stack u
 const CALLER_WORDS: [&str; 2] = ["make ", ".sh"];
 
 /// Fills `reader.calls`, and returns the commands that say which files make a project.
+///
+/// Files that exceed the budget are skipped, and the first of them is logged as a gap.
 pub(crate) fn list_calls(
     reader: &mut Reader<'_>,
     candidates: &[(Candidate, FileId)],
@@ -104,6 +106,7 @@ fn may_get_dotenv(reader: &Reader<'_>, loaders: &DotenvLoaders, deploy: &Compose
         || loaders.may_load_for(reader, deploy.span.file)
 }
 
+/// Returns the calls of each routine in `file` that [is worth parsing](is_worth_parsing).
 fn calls_in(
     reader: &Reader<'_>,
     candidate: &Candidate,
@@ -153,7 +156,9 @@ fn is_compose_file(reader: &Reader<'_>, file: FileId) -> bool {
     has_services && !reader.mentions(file, &["\npipeline:", "script:", "steps:"])
 }
 
-/// Returns `true` if `routine` is searched for calls. Outside a comparison, a pipeline's job needs a step with a relevant word.
+/// Returns `true` if `routine` is searched for calls. A task of a playbook never is.
+///
+/// Unless two revisions are compared, a pipeline's job needs a step that mentions Compose, make or a script.
 fn is_worth_parsing(reader: &Reader<'_>, role: Role, routine: &Routine) -> bool {
     let mut steps = routine.shells.iter().flat_map(|shell| &shell.steps);
     let is_always_parsed = role == Role::Script || reader.options.is_compared;

@@ -30,6 +30,7 @@ pub(super) fn record_launches(reader: &mut Reader<'_>, model: &mut Model) {
         }
     }
     let Some(first_project) = projects.first() else { return };
+    // In a comparison, a project without commands needs a launch too, since it may keep the options of the earlier revision.
     if reader.calls.is_empty() && !reader.options.is_compared {
         return;
     }

@@ -37,6 +37,7 @@ pub(super) fn find_stacks(reader: &mut Reader<'_>, model: &mut Model) {
 /// Changes the services of a project that runs in Swarm.
 ///
 /// Without a `deploy` command, a project is assumed to run there if it has Swarm's keys and nothing starts it with Compose.
+/// A certain `deploy` also gets the options that Swarm ignores, which are removed unless Compose starts the project too.
 fn apply_swarm_rules(model: &mut Model, deployment: DeploymentRef, deploy: Option<&mut StackDeploy>) {
     let is_for_compose = compose_usage::is_started_with_compose(model, deployment);
     let Some(project) = model.deployments.get_mut(deployment) else { return };

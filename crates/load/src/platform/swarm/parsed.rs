@@ -70,8 +70,10 @@ fn summarise(
 
     let files =
         distinct(deploys.iter().flat_map(|deploy| directly_read_files(reader, model, project, deploy)));
+    // The project is certainly deployed if a command reads its files, or gets them from `docker compose config`.
     let is_certain =
         !files.is_empty() || rendered.is_some_and(|stack| stack.is_printed_by_compose(&reader.sources));
+    // With `-c -` or `-c <(…)`, the command does not work without the rest of its script.
     let reads_stdin = first.option_values("-f").any(|file| matches!(file, "-" | "/dev/stdin"));
     let needs_script = rendered.is_some() || reads_stdin || first.has_process_substitution(&reader.sources);
 
@@ -82,7 +84,7 @@ fn summarise(
         needs_script,
         is_certain,
         is_also_for_compose: ups.iter().any(|up| !up.is_trial) || is_described_with_compose(model, project),
-        unloaded_dotenv_variables: skipped_variables(reader, model, project).unwrap_or_default(),
+        unloaded_dotenv_variables: unloaded_dotenv_variables(reader, model, project).unwrap_or_default(),
         unsupported_parts: compose_only::unedited_parts(
             reader,
             &files,
@@ -119,6 +121,7 @@ fn directly_read_files(
         return Vec::new();
     }
 
+    // In `-c $DIR/stack.yml`, or on another host, the folder is unknown, so the file name decides.
     let refers_to = |argument: &str, file: &str| {
         let is_in_unknown_folder = path::parent(argument).has_hole() || command.is_remote;
         if is_in_unknown_folder && path::file_name(argument) == path::file_name(file) {
@@ -141,7 +144,7 @@ fn copies_yaml_to_other_name(line: &str) -> bool {
 /// Returns the name and span of each use of a variable that is set in `.env`, but not by the command.
 ///
 /// Returns `None` unless the project has a `.env` and was read without it, because `docker stack deploy` does not load that file.
-fn skipped_variables(
+fn unloaded_dotenv_variables(
     reader: &Reader<'_>,
     model: &Model,
     project: DeploymentRef,

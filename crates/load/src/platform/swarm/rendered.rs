@@ -30,7 +30,7 @@ impl RenderedStack<'_> {
     /// Returns the span of the `docker compose config` whose output reaches the stack without any edit.
     pub(super) fn unedited_config(&self, sources: &Sources) -> Option<Span> {
         let (config, deploy) = (self.config?, self.deploy);
-        // `docker-compose` may be version 1, whose output is accepted.
+        // Only `docker compose config` without arguments counts. `docker-compose` may be version 1, whose output is accepted.
         if !config.arguments.is_empty() || !sources.text(config.span).contains("docker compose") {
             return None;
         }
@@ -57,6 +57,7 @@ pub(super) fn find<'r>(
     let direct_spans: HashSet<Span> = direct_calls.values().flatten().map(|call| call.span).collect();
     let mut stacks = Vec::new();
     for routine in reader.calls.iter() {
+        // A deploy may get rendered files if it names no project's files, or if it also reads from `-c <(…)`.
         let is_unmatched_deploy = |call: &&ComposeCall| {
             let is_unknown_output = call.has_process_substitution(&reader.sources)
                 && call.command.files.iter().any(|file| file.has_hole());

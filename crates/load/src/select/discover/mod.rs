@@ -1,6 +1,6 @@
 //! Finds and opens the files below the checked paths that may configure Kafka or its clients.
 //!
-//! Backup copies that an editor has made are skipped here, so that no later phase sees them.
+//! Files that are not the user's own, such as vendored modules and an editor's backups, are skipped, so that no later phase sees them.
 
 pub(crate) mod deletions;
 pub(crate) mod reports;
@@ -106,6 +106,7 @@ impl Discovery {
         }
     }
 
+    /// Opens and adds `candidate`, or reports it as unreadable. The content decides the role of named files and of cloud-init files.
     fn open_candidate(&mut self, reader: &mut Reader<'_>, mut candidate: Candidate) {
         let file = match reader.open(&candidate.path) {
             Ok(file) => file,
@@ -174,6 +175,7 @@ fn find_by_content(reader: &mut Reader<'_>, roots: &[String]) -> Vec<(Candidate,
     candidates
 }
 
+/// Returns the role of a JSON manifest, a shell script or a file with Kafka's settings, and `None` for any other file.
 fn role_by_content(path: &str, content: &FileContent) -> Option<Role> {
     // A Kubernetes manifest may be written in JSON, which is valid YAML.
     if path.ends_with(".json") {

@@ -80,23 +80,28 @@ fn has_size_limit(path: &str, content: &FileContent) -> bool {
 }
 
 /// Returns the role of a file that has a server's settings, or `None` if they are only quoted in notes or a log.
+///
+/// A file with placeholders or a repeated id is only a [`Role::Lookalike`].
 fn server_settings_role(path: &str, file: &Properties) -> Option<Role> {
-    let lines = || file.properties.iter().map(|line| (line.key.as_str(), line.value.as_str().trim()));
+    let settings = || file.properties.iter().map(|line| (line.key.as_str(), line.value.as_str().trim()));
     let is_setting_key =
         |key: &str| key == "listeners" || key == "port" || key.trim_matches('.').contains('.');
-    let is_repeated = |id: &str| lines().filter(|(key, _)| *key == id).count() > 1;
+    let is_repeated = |id: &str| settings().filter(|(key, _)| *key == id).count() > 1;
 
+    // A `.txt` file is more likely a note, so each of its lines has to be a setting.
     let max_stray_lines =
         if path.ends_with(".txt") { 0 } else { file.properties.len() / LINES_PER_STRAY_LINE };
-    let is_prose = lines().filter(|(key, _)| !is_setting_key(key)).count() > max_stray_lines;
-    let is_output = lines().any(|(_, value)| value == "null" || is_kafka_configs_output(value));
+    let is_prose = settings().filter(|(key, _)| !is_setting_key(key)).count() > max_stray_lines;
+    // Kafka's log prints `null` for each setting without a value.
+    let is_output = settings().any(|(_, value)| value == "null" || is_kafka_configs_output(value));
     if !owner::is_server(file) || is_prose || is_output {
         return None;
     }
 
-    let has_placeholder = lines().any(|(key, value)| {
+    let has_placeholder = settings().any(|(key, value)| {
         (NODE_KEYS.contains(&key) || key == "listeners") && placeholder::has_placeholder(value)
     });
+    // A file that sets its id twice may hold the settings of several nodes.
     let is_unfinished = has_placeholder || is_repeated("node.id") || is_repeated("broker.id");
     Some(if is_unfinished { Role::Lookalike } else { Role::Properties })
 }

@@ -6,12 +6,12 @@
 //! |---|---|---|
 //! | has placeholders, or is named like an example that the containers do not need | a template | none |
 //! | is an excerpt that the containers do not need | a note | only those with other notes |
-//! | has the address of a container, and contradicts it | a copy | a warning for each of the six checks in which the two differ |
+//! | has the address of a container, and contradicts it | a copy | a warning for each differing critical setting, such as the id |
 //! | is among Kafka's other samples | a sample | none |
 //! | is unmounted among files that containers mount | unused | none |
 //! | describes the container of one machine without Docker, and differs from it | a variant | all |
 //! | forms a whole cluster with other such files | a node of that second cluster, in doubt | at most warnings |
-//! | repeats one container, at its address | a copy | a warning for each of the six checks in which it contradicts the container |
+//! | repeats one container, at its address | a copy | a warning for each critical setting in which it contradicts the container |
 //! | is a backup, test data, part of another project or left out of a `[[cluster]]` | unused | none |
 //! | shares a voter with containers, and has an address of its own | a node of their cluster, in doubt | at most warnings |
 
@@ -179,6 +179,7 @@ fn find_repeated_container<'m>(
         return Some(container);
     }
 
+    // With only the id in common, any host, other roles or a name after a voter outside the project make the file another node.
     let is_separate_node = same_node::listener_hosts(node).next().is_some()
         || container.roles() != node.roles()
         || same_node::can_run_side_by_side(node, container)

@@ -16,7 +16,7 @@ pub(super) fn container_copy_verdict(model: &Model, file: &ServerFile, container
     FileVerdict::ContainerCopy { description, contradictions: find_contradictions(model, file, container) }
 }
 
-/// Returns the keys of the six checks ([`doubts::CLUSTER_CRITICAL_KEYS`]) for which `copy` has a different value than `container`.
+/// Returns the [`doubts::CLUSTER_CRITICAL_KEYS`] for which `copy` has a different value than `container`.
 pub(super) fn differing_keys(copy: &Node, container: &Node) -> Vec<&'static str> {
     let mut keys = Vec::new();
     for key in doubts::CLUSTER_CRITICAL_KEYS {

@@ -73,6 +73,7 @@ fn edited_copy_verdict(servers: &ServerFiles, copy: &ServerFile) -> Option<FileV
 
     let has_own_id =
         !running.iter().any(|other| other.has_id_of(copy)) && !repeats_nearby_node(servers, copy);
+    // If the ports of the copy are unknown, its id alone decides.
     if !is_backup && has_own_id && (has_own_address || same_node::listener_ports(&copy.node).is_none()) {
         return Some(FileVerdict::Needed {
             reason: "is named like a backup, but has its own node id",
@@ -102,30 +103,45 @@ fn unedited_copy_verdict(servers: &ServerFiles, copy: &ServerFile) -> Option<Fil
     }
     let peers = Peers::find(servers, copy);
     let twin = peers.running.iter().find(|other| other.has_id_of(copy))?;
+    // If each host has its own folder, a copy next to the original is not for another host. Nor is a copy with other keys unedited.
     let has_folder_per_host = peers.running.iter().any(|other| other.folder() != copy.folder());
     if has_folder_per_host || !same_node::have_same_keys(&copy.node, &twin.node) {
         return None;
     }
 
-    let assumed_needed = |reason| FileVerdict::Needed { reason, is_assumed: true };
-    let has_peer_with_other_id = peers.running.iter().any(|other| !other.has_id_of(copy));
-    if copy.node.is_meant_as_controller() && copy.node.quorum_list().is_some() {
-        let lacks_voter = !missing_voters(&copy.node, &peers.running).is_empty();
-        let is_for_voter = lacks_voter && (peers.have_enough_controllers || has_peer_with_other_id);
-        return is_for_voter.then(|| {
-            assumed_needed("duplicates another node, and is assumed to be a voter that has no other file")
-        });
-    }
-
-    let is_additional_node = if same_node::coordinator_addresses(&copy.node).is_none() {
-        // A file without voters or ZooKeeper is only a few lines, of which nobody keeps several backups.
-        servers.files_below(copy.folder()).filter(|other| other.is_named_like_copy()).count() > 1
+    let reason = if copy.node.is_meant_as_controller() && copy.node.quorum_list().is_some() {
+        if !may_be_for_missing_voter(copy, &peers) {
+            return None;
+        }
+        "duplicates another node, and is assumed to be a voter that has no other file"
+    } else if may_be_additional_node(servers, copy, twin, &peers) {
+        "repeats a node id, and is assumed to be an additional node"
     } else {
-        let another_copy_runs = peers.running.iter().any(|other| other.is_named_like_copy());
-        has_peer_with_other_id
-            && (another_copy_runs || same_node::can_run_side_by_side(&copy.node, &twin.node))
+        return None;
     };
-    is_additional_node.then(|| assumed_needed("repeats a node id, and is assumed to be an additional node"))
+    Some(FileVerdict::Needed { reason, is_assumed: true })
+}
+
+/// Returns `true` if a voter of `copy` has no file, while the files make up the number of voters or another node already has its own.
+fn may_be_for_missing_voter(copy: &ServerFile, peers: &Peers<'_>) -> bool {
+    let lacks_voter = !missing_voters(&copy.node, &peers.running).is_empty();
+    lacks_voter && (peers.have_enough_controllers || peers.include_other_id_than(copy))
+}
+
+/// Returns `true` if `copy`, which has the id of `twin`, seems to be one of several files that were copied to make further nodes.
+fn may_be_additional_node(
+    servers: &ServerFiles,
+    copy: &ServerFile,
+    twin: &ServerFile,
+    peers: &Peers<'_>,
+) -> bool {
+    if same_node::coordinator_addresses(&copy.node).is_none() {
+        // A file without voters or ZooKeeper is only a few lines, of which nobody keeps several backups.
+        return servers.files_below(copy.folder()).filter(|other| other.is_named_like_copy()).count() > 1;
+    }
+    let another_copy_runs = peers.running.iter().any(|other| other.is_named_like_copy());
+    peers.include_other_id_than(copy)
+        && (another_copy_runs || same_node::can_run_side_by_side(&copy.node, &twin.node))
 }
 
 /// Sets aside a file in a folder such as `backup/` that repeats a node outside that folder.
@@ -167,6 +183,11 @@ struct Peers<'s> {
 }
 
 impl<'s> Peers<'s> {
+    /// Returns `true` if a running peer does not have the node id of `copy`.
+    fn include_other_id_than(&self, copy: &ServerFile) -> bool {
+        self.running.iter().any(|other| !other.has_id_of(copy))
+    }
+
     /// Searches ever higher folders above the copy, until each of its voters has a running file.
     fn find(servers: &'s ServerFiles, copy: &ServerFile) -> Peers<'s> {
         let voter_count = copy.node.quorum_addresses().map_or(0, |voters| voters.len());

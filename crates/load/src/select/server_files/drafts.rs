@@ -72,6 +72,7 @@ fn needs_other_files(node: &Node) -> bool {
 /// The address of a voter, or a whole `zookeeper.connect` value with the port [`NO_PORT`].
 type Coordinator<'n> = same_node::HostAndPort<'n>;
 
+/// The port for a `zookeeper.connect` value, which is compared as a whole and not split into hosts and ports.
 const NO_PORT: u16 = 0;
 
 /// Returns the node's voters, or else its ZooKeeper.
@@ -192,18 +193,21 @@ impl<'m> ContainerIndex<'m> {
         else {
             return false;
         };
+        // A deployment that lacks a file or a voter may need this file.
         if deployment.may_need_file
             || deployment.lacks_voters_of(node)
             || deployment.lacks_voters_of(container)
         {
             return false;
         }
+        // A host outside the deployment, or a path such as `prod/`, shows that the file is for another machine.
         if same_node::listener_hosts(node).any(|host| !deployment.has_host(&host))
             || file.is_for_other_stage_than(container)
         {
             return false;
         }
 
+        // The file's hosts are all in the deployment, so only other ports can make it another node.
         if same_node::listener_hosts(node).next().is_some() {
             let has_known_ports = container.lookup("listeners").known().is_some();
             return !has_known_ports || !same_node::have_disjoint_ports(node, container);
@@ -232,6 +236,7 @@ fn may_need_file(node: &Node, process: &Process) -> bool {
 
     let is_for_settings =
         |mount: &Mount| contains_any(mount.target.as_str(), &["conf", "/etc/", ".properties"]);
+    // Its unread settings may come from a mount such as `/srv/kafka/config:/etc/kafka`, whose source is not among the checked files.
     node.settings_gap.is_some()
         && process.mounts.iter().any(|mount| mount.source_in_project().is_none() && is_for_settings(mount))
 }

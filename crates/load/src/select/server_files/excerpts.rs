@@ -14,6 +14,9 @@ pub(super) fn assign_verdicts(servers: &mut ServerFiles) {
     servers.assign_verdicts(|servers, file| is_excerpt(file).then(|| excerpt_verdict(servers, file)));
 }
 
+/// Returns `true` for an incomplete file of a KRaft node that has no verdict yet, no known use and no name of a configuration file.
+///
+/// A file is incomplete if it lacks two of the [`EXPECTED_KEYS`], or one of them and the list of controllers.
 fn is_excerpt(file: &ServerFile) -> bool {
     let is_undecided =
         matches!(file.verdict, FileVerdict::Runs) && !file.is_compose && !file.is_known_to_run();
@@ -33,6 +36,7 @@ fn is_named_like_config_file(file: &str) -> bool {
         || (by_name::has_generic_extension(&name) && by_name::extension(&name) != "txt")
 }
 
+/// Sets `excerpt` aside if it was taken from a whole file in the same application, and marks it as an excerpt otherwise.
 fn excerpt_verdict(servers: &ServerFiles, excerpt: &ServerFile) -> FileVerdict {
     let mut whole_files =
         servers.files_below(by_name::application_root(excerpt.folder())).filter(|other| !is_excerpt(other));

@@ -55,6 +55,7 @@ fn is_saved_log(reader: &Reader<'_>, file: FileId) -> bool {
     // Other log lines start with a timestamp in brackets.
     let pairs =
         Vec::from_iter(lines.filter(|line| !line.starts_with('[')).filter_map(|line| line.split_once('=')));
+    // The log always has a space before `=`.
     if !pairs.iter().all(|(key, _)| key.ends_with(' ')) {
         return false;
     }
@@ -63,7 +64,9 @@ fn is_saved_log(reader: &Reader<'_>, file: FileId) -> bool {
     let nulls = values().filter(|value| *value == "null").count();
     let lists = values().filter(|value| value.starts_with('[') && value.ends_with(']')).count();
     let is_sorted = pairs.is_sorted_by_key(|(key, _)| key.trim());
-    (nulls > 0 && lists > 0)
-        || (is_sorted && nulls + lists > 1)
-        || reader.code_contains(file, &["Config values:"])
+
+    // Kafka prints the keys in alphabetical order, below a heading such as `KafkaConfig values:`.
+    let has_both_kinds = nulls > 0 && lists > 0;
+    let has_several_in_order = is_sorted && nulls + lists > 1;
+    has_both_kinds || has_several_in_order || reader.code_contains(file, &["Config values:"])
 }

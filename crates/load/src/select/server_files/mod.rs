@@ -116,6 +116,8 @@ impl ServerFileSelection {
     }
 
     /// Records in the `model` which nodes come from files that may be unused, or that have only some of their settings.
+    ///
+    /// Also renames the nodes of a second cluster whose names a container has.
     pub(crate) fn add_doubts(&self, sources: &Sources, model: &mut Model) {
         self.rename_second_cluster_nodes(sources, model);
         let mut files_in_doubt = Vec::new();
@@ -123,13 +125,9 @@ impl ServerFileSelection {
             let file = node.anchor.file;
             let is_excerpt = self.excerpts.contains(&file);
             if is_excerpt {
-                node.settings_gap.get_or_insert_with(|| {
-                    InputGap::new(
-                        node.anchor,
-                        GapCause::PartialFile,
-                        "its file only has some of its settings",
-                    )
-                });
+                let reason = "its file only has some of its settings";
+                node.settings_gap
+                    .get_or_insert_with(|| InputGap::new(node.anchor, GapCause::PartialFile, reason));
             }
             if is_excerpt
                 || self.peer_containers.contains_key(&file)
@@ -140,19 +138,21 @@ impl ServerFileSelection {
         }
 
         for file in files_in_doubt {
-            let name = path::file_name(sources.name(file));
-            let text = format!(
-                "kraftlint assumes that a node uses {name}. If the file is unused, skip it with --exclude."
-            );
-            let doubts = &mut model.doubts;
-            if self.excerpts.contains(&file) && self.in_second_cluster.contains(&file) {
-                doubts.add(
-                    Doubt::assumed(DoubtedClaim::ExcerptIsComplete, text.clone()),
-                    [DoubtTarget::File(file)],
-                );
-            }
-            doubts.add(Doubt::assumed(DoubtedClaim::InUse, text), [DoubtTarget::File(file)]);
+            self.add_doubts_about_file(sources, model, file);
         }
+    }
+
+    /// Records the doubt that `file` is in use and, for an excerpt that is only compared with other notes, that it is complete.
+    fn add_doubts_about_file(&self, sources: &Sources, model: &mut Model, file: FileId) {
+        let name = path::file_name(sources.name(file));
+        let text = format!(
+            "kraftlint assumes that a node uses {name}. If the file is unused, skip it with --exclude."
+        );
+        if self.excerpts.contains(&file) && self.in_second_cluster.contains(&file) {
+            let doubt = Doubt::assumed(DoubtedClaim::ExcerptIsComplete, text.clone());
+            model.doubts.add(doubt, [DoubtTarget::File(file)]);
+        }
+        model.doubts.add(Doubt::assumed(DoubtedClaim::InUse, text), [DoubtTarget::File(file)]);
     }
 
     /// Gives a node of a second cluster its full file name if its name is taken, as for `oak1.properties` next to the container `oak1`.
@@ -170,6 +170,7 @@ impl ServerFileSelection {
         }
     }
 
+    /// Adds `server` to the collections for its `verdict`. A file that is set aside is also noted in the `log`.
     fn record_verdict(&mut self, log: &mut LoadLog, server: &ServerFile, verdict: &FileVerdict) {
         match verdict {
             FileVerdict::Runs => {}

@@ -150,6 +150,7 @@ impl<'m> NearbyProjects<'m> {
         }
     }
 
+    /// Adds `node` and its project to `nodes_by_voter` and `projects_by_voter`, under each voter that the node lists.
     fn index_voters(&mut self, deployment: DeploymentRef, node: &'m Node, mount_folder: Option<&'m str>) {
         let node_folder = node.folder.as_str();
         for voter in node.quorum_addresses().unwrap_or_default() {

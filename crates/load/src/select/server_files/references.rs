@@ -85,6 +85,7 @@ fn possible_names<'s>(reader: &Reader<'_>, file: &'s ServerFile) -> impl Iterato
     file.path.rsplit('/').take(depth).chain([ANY_FILE])
 }
 
+/// Returns `true` if a file with this name may copy, deploy or start a server file. Property files cannot.
 fn may_refer_to_files(name: &str) -> bool {
     role_of(name).is_some_and(|role| role != Role::Properties)
         || by_name::has_commands(name)
@@ -136,6 +137,7 @@ fn referenced_names(line: &str) -> Vec<&str> {
         let is_pattern = stem.is_some_and(|stem| stem.is_empty() || stem.contains(['*', '$', '}', '%']));
         if is_pattern {
             names.push(ANY_FILE);
+        // A word without a dot only counts as a relative folder that is copied, such as `config` in `cp -r config /opt/kafka`.
         } else if name.contains('.') || (may_copy_folder && !word.starts_with('/')) {
             names.push(name);
         }

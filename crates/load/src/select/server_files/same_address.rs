@@ -13,11 +13,13 @@ use kraftlint_model::DeploymentRef;
 /// A number further away is taken for a port, a year or a part of an address.
 const MAX_HOST_NUMBER_DISTANCE: u32 = 9;
 
-/// Identifies the cluster of a container. The first field is set if one project has the whole cluster, and otherwise the second.
+/// Identifies the cluster of a container.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct ClusterKey<'m> {
-    project: Option<DeploymentRef>,
-    coordinator: Option<&'m str>,
+enum ClusterKey<'m> {
+    /// Each machine has its own project, so the voter list or the ZooKeeper address identifies the cluster.
+    Coordinator(Option<&'m str>),
+    /// One project has the whole cluster.
+    Project(Option<DeploymentRef>),
 }
 
 /// Property files, sorted by whether they may be copies of a container.
@@ -58,8 +60,7 @@ pub(super) fn find_copies_at_same_address<'s>(
                 continue;
             }
             let verdict = container_copy_verdict(model, file, container);
-            let contradicts_container = matches!(&verdict, FileVerdict::ContainerCopy { contradictions, .. } if !contradictions.is_empty());
-            if matches.outside_machine_folder.contains(&file.file) || contradicts_container {
+            if matches.outside_machine_folder.contains(&file.file) || contradicts_container(&verdict) {
                 verdicts.push((file, verdict));
             }
         }
@@ -72,6 +73,11 @@ pub(super) fn find_copies_at_same_address<'s>(
     verdicts
 }
 
+fn contradicts_container(verdict: &FileVerdict) -> bool {
+    matches!(verdict, FileVerdict::ContainerCopy { contradictions, .. } if !contradictions.is_empty())
+}
+
+/// Pairs each file with the container whose address it has, unless the file is for another stage or shows a sign of use.
 fn match_by_address<'s, 'm>(
     reader: &Reader<'_>,
     model: &Model,
@@ -93,12 +99,12 @@ fn match_by_address<'s, 'm>(
         };
 
         let cluster = if in_whole_cluster.is_some() {
-            ClusterKey { project: container.project(), coordinator: None }
+            ClusterKey::Project(container.project())
         } else {
             if !file.is_declared && !path::is_below(&file.path, &container.folder) {
                 matches.outside_machine_folder.insert(file.file);
             }
-            ClusterKey { project: None, coordinator: same_node::coordinator_addresses(container) }
+            ClusterKey::Coordinator(same_node::coordinator_addresses(container))
         };
         matches.copies_by_cluster.add(cluster, (file, container));
     }

@@ -6,11 +6,21 @@ use super::servers::{FileVerdict, ServerFile};
 use crate::shared::prelude::*;
 use crate::shared::properties::same_node;
 use kraftlint_knowledge::kafka::placeholder;
-use kraftlint_reading::words::is_listed;
 
-/// The words in a file or folder name that mark a file as an example, separated by spaces.
-const EXAMPLE_WORDS: &str =
-    "deprecated doc docs example examples legacy reference sample samples template templates";
+/// The words in a file or folder name that mark a file as an example.
+const EXAMPLE_WORDS: [&str; 11] = [
+    "deprecated",
+    "doc",
+    "docs",
+    "example",
+    "examples",
+    "legacy",
+    "reference",
+    "sample",
+    "samples",
+    "template",
+    "templates",
+];
 
 /// Returns the `files` that are templates or examples and that nothing refers to, each with its description for `--show-files`.
 pub(super) fn find_templates<'s>(
@@ -67,7 +77,7 @@ fn has_placeholders(node: &Node) -> bool {
 pub(super) fn is_named_like_example(file: &ServerFile, container_folder: &str) -> bool {
     let relative_path =
         file.path.strip_prefix(path::common_folder(file.folder(), container_folder)).unwrap_or(&file.path);
-    let is_example_word = |word: &str| is_listed(&word.to_ascii_lowercase(), EXAMPLE_WORDS);
+    let is_example_word = |word: &str| EXAMPLE_WORDS.iter().any(|listed| word.eq_ignore_ascii_case(listed));
 
     // Only the last word of a folder's name counts: `docs-search` holds no documentation.
     let mut folder_words =

@@ -156,12 +156,17 @@ fn competes_for_only_voter(
         return false;
     }
 
-    let is_outside_project = same_node::listener_hosts(node).next().is_some()
-        && same_node::listener_hosts(node).all(|host| !project.has_host_name(&host));
-    is_outside_project
-        && (same_node::listener_hosts(node).all(|host| host != voter.host)
-            || same_node::have_disjoint_hosts(node, container))
-        && projects.container_advertising(project, node).is_none()
+    let file_hosts = || same_node::listener_hosts(node);
+    let is_outside_project =
+        file_hosts().next().is_some() && file_hosts().all(|host| !project.has_host_name(&host));
+    if !is_outside_project {
+        return false;
+    }
+
+    // A file that listens on the voter's host may describe the container itself, unless the container names only other hosts.
+    let is_on_other_host =
+        file_hosts().all(|host| host != voter.host) || same_node::have_disjoint_hosts(node, container);
+    is_on_other_host && projects.container_advertising(project, node).is_none()
 }
 
 /// Returns a sign if the file's voters seem to be written for use inside the project's network.
@@ -169,6 +174,7 @@ fn sign_from_voters(project: &NearbyProject<'_>, file: &ServerFile) -> Option<Un
     let voters = file.node.quorum_addresses()?;
     let has_own_host = same_node::listener_hosts(&file.node).next().is_some()
         && project.container_named_by(&file.node).is_none();
+    // A container whose id is unknown may run with this file, unless the file is for another host and apart from the mounted files.
     let may_be_for_container = project.has_unknown_node && (!has_own_host || project.mounts_files_near(file));
     if file.is_known_to_run() || may_be_for_container {
         return None;
@@ -183,6 +189,7 @@ fn sign_from_voters(project: &NearbyProject<'_>, file: &ServerFile) -> Option<Un
         return is_unused.then_some(UnusedSign::ListsContainers);
     }
 
+    // Among the mounted files, a file is unused if its voters are containers, or if it is for the machine that has the whole quorum.
     let lists_containers = container_voters.len() > 1 || container_voters.len() == voters.len();
     let is_on_same_machine = project.has_all_controllers(&file.node)
         && !same_node::have_disjoint_hosts(&file.node, project.first_node);

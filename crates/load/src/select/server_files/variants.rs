@@ -96,6 +96,7 @@ fn find_main_file<'s>(
 
 /// Returns the verdict on a file with the node id of `main`, or `None` if the two seem to be separate nodes.
 fn variant_verdict(servers: &ServerFiles, server: &ServerFile, main: &ServerFile) -> Option<FileVerdict> {
+    // A script that starts both files runs two nodes, unless the names offer a choice, as `server` and `server-ssl` do.
     let run_together = server.used_by.iter().any(|script| main.used_by.contains(script))
         && variant_words(server) == variant_words(main);
     if run_together || server.node.roles() != main.node.roles() {
@@ -119,6 +120,7 @@ fn looks_like_variant(servers: &ServerFiles, server: &ServerFile, main: &ServerF
         return is_named_variant(server, main);
     }
 
+    // A name such as `server-2.properties` stands for a node of its own. Without voters or ZooKeeper, the cluster is unknown.
     let is_named_after_node =
         by_name::number_in_file_name(&server.path).is_some() || by_name::is_host_name(file_stem(server));
     if is_named_after_node || same_node::coordinator_addresses(&server.node).is_none() {
@@ -143,6 +145,7 @@ fn is_named_variant(server: &ServerFile, main: &ServerFile) -> bool {
     if is_renumbered && same_node::have_disjoint_hosts(node, main_node) && node.quorum_spans_hosts() {
         return false;
     }
+    // Files with the same keys that can run side by side are two nodes, whatever their names say.
     !same_node::can_run_side_by_side(node, main_node) || !same_node::have_same_keys(node, main_node)
 }
 
@@ -174,12 +177,14 @@ fn is_for_missing_voter(servers: &ServerFiles, server: &ServerFile, main: &Serve
     let running = running_files_below(servers, server.folder());
     let missing = missing_voters(&server.node, &running);
 
+    // One of the files has the voter's address, but not its id.
     if same_node::can_run_side_by_side(&server.node, &main.node)
         && missing.iter().any(|voter| listens_at(&server.node, voter) || listens_at(&main.node, voter))
     {
         return true;
     }
 
+    // Or the file is a mere copy, in a folder where other nodes have their own files.
     let is_plain_copy =
         variant_words(server) == variant_words(main) || same_node::have_same_keys(&server.node, &main.node);
     !missing.is_empty() && is_plain_copy && running.iter().any(|other| !other.has_id_of(server))

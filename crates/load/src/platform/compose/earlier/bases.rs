@@ -88,6 +88,7 @@ pub(super) fn find_never_started(
     for earlier_project in projects.iter().filter_map(|started| started.earlier) {
         *successor_counts.entry(earlier_project).or_default() += 1;
     }
+    // A predecessor that was no base alone, and that another project continues too, does not show that the base ever ran.
     let is_continued_elsewhere = |earlier: EarlierStart<'_>| {
         earlier.recorded.evidence != StartEvidence::BaseAlone
             && successor_counts.get(&earlier.project).is_some_and(|count| *count > 1)
@@ -95,7 +96,8 @@ pub(super) fn find_never_started(
 
     let mut never_started = HashSet::default();
     for later in later_starts.iter().filter(|later| later.start.evidence == StartEvidence::BaseAlone) {
-        if !later.related.is_empty() && later.predecessor.is_none_or(is_continued_elsewhere) {
+        let has_existing_files = !later.related.is_empty();
+        if has_existing_files && later.predecessor.is_none_or(is_continued_elsewhere) {
             never_started.insert(later.project_index);
         }
     }

@@ -59,6 +59,8 @@ pub(super) fn carry_over_discontinued(
 }
 
 /// Returns the earlier projects that share a file with a later start, but that none of `projects` continues.
+///
+/// Starts whose files the user or a `.env` has named are skipped.
 fn find_discontinued<'s, 'm>(
     projects: &[StartedProject],
     later_starts: &'s [LaterStart<'m>],
@@ -68,7 +70,8 @@ fn find_discontinued<'s, 'm>(
     for later in later_starts {
         for earlier in &later.related {
             // If each host has a `.env` with `COMPOSE_FILE`, a start that is gone means that its host is gone.
-            let is_named_by_user_or_dotenv = earlier.recorded.evidence <= StartEvidence::Dotenv;
+            let is_named_by_user_or_dotenv =
+                matches!(earlier.recorded.evidence, StartEvidence::User | StartEvidence::Dotenv);
             if continued.contains(&earlier.project) || is_named_by_user_or_dotenv {
                 continue;
             }

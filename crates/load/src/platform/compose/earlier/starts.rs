@@ -114,12 +114,21 @@ pub(super) fn most_similar<'m>(
     })
 }
 
-/// Ranks `candidate` by how many files and variables it shares with `target`, and then by how few compose files it has.
-pub(super) fn similarity(candidate: &RecordedStart, target: &RecordedStart) -> (usize, Reverse<usize>) {
+/// How similar one start is to another. Greater is more similar, and the fields are compared in this order.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct StartSimilarity {
+    /// The number of compose files, env files and variables that both starts have.
+    shared_inputs: usize,
+    /// The number of compose files of the candidate, of which fewer are better.
+    file_count: Reverse<usize>,
+}
+
+/// Returns how similar `candidate` is to `target`.
+pub(super) fn similarity(candidate: &RecordedStart, target: &RecordedStart) -> StartSimilarity {
     let count_shared =
         |left: &[String], right: &[String]| left.iter().filter(|item| right.contains(item)).count();
-    let shared = count_shared(&candidate.files, &target.files)
+    let shared_inputs = count_shared(&candidate.files, &target.files)
         + count_shared(&candidate.env_files, &target.env_files)
         + count_shared(&candidate.variables, &target.variables);
-    (shared, Reverse(candidate.files.len()))
+    StartSimilarity { shared_inputs, file_count: Reverse(candidate.files.len()) }
 }

@@ -87,16 +87,19 @@ fn takes_over_from(reader: &Reader<'_>, later: &LaterStart<'_>, vanished: &Recor
 fn shared_predecessor<'m>(later: &LaterStart<'m>) -> Option<EarlierStart<'m>> {
     let had_several_stages = || distinct(related_in_use(later).map(|earlier| earlier.project)).len() > 1;
     match later.start.evidence {
+        // `compose.dev.yml` with a new overlay on top continues the earlier start with `compose.dev.yml`.
         StartEvidence::Stacked if later.start.has_trial_overlay => {
             let candidates = related_in_use(later)
                 .filter(|earlier| extends_trial_start(earlier.recorded, &later.recorded));
             most_similar(candidates, &later.recorded)
         }
+        // Any other start with a trial overlay is a new stage.
         _ if later.start.has_trial_overlay => None,
         // A new overlay such as `compose.jmx.yml` may well go on top of what runs.
         StartEvidence::Stacked | StartEvidence::Mentioned => {
             most_similar(related_in_use(later), &later.recorded)
         }
+        // An overlay that contradicts another one is only compared with what runs if there was a single project to replace.
         StartEvidence::Rival if !had_several_stages() => most_similar(related_in_use(later), &later.recorded),
         _ => None,
     }
