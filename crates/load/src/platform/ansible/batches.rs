@@ -19,11 +19,14 @@ pub(super) fn split_into_batches<'h>(hosts: &'h [usize], serial: &JinjaValue) ->
     let mut remaining = hosts;
 
     while !remaining.is_empty() {
-        let size = match sizes.get(batches.len()).or(sizes.last()) {
-            _ if batches.len() == MAX_BATCHES => None,
-            Some(size) => batch_size(size, hosts.len()),
-            None => Some(hosts.len()),
+        let size = if batches.len() == MAX_BATCHES {
+            None
+        } else {
+            // Without `serial`, all hosts are one batch.
+            let entry = sizes.get(batches.len()).or(sizes.last());
+            entry.map_or(Some(hosts.len()), |entry| batch_size(entry, hosts.len()))
         };
+        // If the size is unknown, all remaining hosts go into one batch.
         let (batch, rest) =
             remaining.split_at_checked(size.unwrap_or(remaining.len())).unwrap_or((remaining, &[]));
         batches.push(HostBatch { hosts: batch, is_exact: size.is_some() });

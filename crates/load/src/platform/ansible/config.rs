@@ -72,7 +72,7 @@ fn tag_matches(tag: &str, task_tags: &[&str]) -> bool {
 
 /// Returns `true` if Ansible reads `word` as true in a setting or a module option.
 pub(super) fn is_truthy(word: &str) -> bool {
-    followed::contains_word("true yes on 1 y t", &word.to_lowercase())
+    matches!(word.to_lowercase().as_str(), "true" | "yes" | "on" | "1" | "y" | "t")
 }
 
 /// Returns the names of the variables that a script or a workflow passes to `ansible-playbook` with `-e` or `--extra-vars`.

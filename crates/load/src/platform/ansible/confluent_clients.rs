@@ -36,9 +36,11 @@ pub(super) fn read(run: &PlaybookRun<'_, '_, '_>, hosts: &[Arc<Host>], broker: &
             let settings = run.evaluate(host_index, &TaskContext::default(), |evaluator| {
                 component.evaluate_settings(evaluator, &prefix, place)
             });
-            if !run.spend(settings.size())
-                || !seen_settings.insert(settings.to_json(place).as_str().to_owned())
-            {
+            if !run.spend(settings.size()) {
+                continue;
+            }
+            let is_new = seen_settings.insert(settings.to_json(place).as_str().to_owned());
+            if !is_new {
                 continue;
             }
 

@@ -13,13 +13,75 @@ use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_reading::jinja::{JinjaScope as _, JinjaValue};
 
 /// The first words in the names of cp-ansible's variables. Words that only control the run, such as `deployment`, are left out.
-const FIRST_WORDS: &str = "\
-    add amazon archive audit auth base bcfks binary ca ccloud certificate certs cluster common config \
-    confluent copy create custom debian default delete enable erp external fips hostname idp \
-    impersonation install installation internal jmxexporter jolokia kafka kerberos keystore kraft ldap \
-    logredactor mds metadata monitoring oauth open password plain principal proxy public rbac redhat \
-    regenerate repository sasl secrets self ssl sso systemd telemetry token ubuntu unified user usm \
-    whitelist";
+const FIRST_WORDS: &[&str] = &[
+    "add",
+    "amazon",
+    "archive",
+    "audit",
+    "auth",
+    "base",
+    "bcfks",
+    "binary",
+    "ca",
+    "ccloud",
+    "certificate",
+    "certs",
+    "cluster",
+    "common",
+    "config",
+    "confluent",
+    "copy",
+    "create",
+    "custom",
+    "debian",
+    "default",
+    "delete",
+    "enable",
+    "erp",
+    "external",
+    "fips",
+    "hostname",
+    "idp",
+    "impersonation",
+    "install",
+    "installation",
+    "internal",
+    "jmxexporter",
+    "jolokia",
+    "kafka",
+    "kerberos",
+    "keystore",
+    "kraft",
+    "ldap",
+    "logredactor",
+    "mds",
+    "metadata",
+    "monitoring",
+    "oauth",
+    "open",
+    "password",
+    "plain",
+    "principal",
+    "proxy",
+    "public",
+    "rbac",
+    "redhat",
+    "regenerate",
+    "repository",
+    "sasl",
+    "secrets",
+    "self",
+    "ssl",
+    "sso",
+    "systemd",
+    "telemetry",
+    "token",
+    "ubuntu",
+    "unified",
+    "user",
+    "usm",
+    "whitelist",
+];
 
 /// The prefixes of the variables that belong to a single component.
 const COMPONENT_PREFIXES: [&str; 6] =
@@ -135,7 +197,7 @@ fn affects_node(variable: &str, role: ConfluentRole) -> bool {
     if starts_with_any(variable, &COMPONENT_PREFIXES) {
         return variable.starts_with(role.group()) || starts_with_any(variable, &CONNECTION_PREFIXES);
     }
-    FIRST_WORDS.split(' ').any(|word| variable.split('_').next() == Some(word))
+    variable.split('_').next().is_some_and(|first_word| FIRST_WORDS.contains(&first_word))
 }
 
 /// Returns `true` if the value of `variable` ends up in the node's Kafka settings, where a plan compares it anyway.

@@ -3,7 +3,7 @@
 use super::marks::scalars_with_paths;
 use super::repository::prefer_yaml;
 use super::run::{PlaybookRun, TaskContext, TaskHosts, TaskRound};
-use super::task::{self, TaskCertainty};
+use super::task::{self, FREE_FORM, TaskCertainty};
 use super::variables::{self, BYTES_PER_VARIABLE, VariableLayer};
 use super::{data, rehearsal};
 use crate::shared::prelude::*;
@@ -68,8 +68,8 @@ impl PlaybookRun<'_, '_, '_> {
 
         // With `run_once`, the whole batch receives the values of its first host.
         if round.context.runs_once {
-            let is_first_host_known = self.play.is_in_order
-                && task_hosts.iter().all(|(_, certainty)| *certainty > TaskCertainty::Unfollowed);
+            let is_first_host_known =
+                self.play.is_in_order && task_hosts.iter().all(|(_, certainty)| certainty.is_followed());
             return (self.play.batch.clone(), if is_first_host_known { round.certainty } else { uncertain });
         }
         (vec![round.host], round.certainty)
@@ -82,7 +82,7 @@ impl PlaybookRun<'_, '_, '_> {
         let (recipients, certainty) = self.variable_recipients(round, task_hosts);
 
         // With `set_fact: "{{ facts }}"`, even the names come from an expression.
-        if !matches!(facts, JinjaValue::Map(_)) || round.task.option(&[""]).is_some() {
+        if !matches!(facts, JinjaValue::Map(_)) || round.task.option(&[FREE_FORM]).is_some() {
             for host in recipients {
                 self.forget_matching_variables(host, &HOLE.to_string());
             }
@@ -179,7 +179,8 @@ impl PlaybookRun<'_, '_, '_> {
     /// Runs one iteration of an `include_vars` task.
     pub(super) fn run_include_vars(&mut self, round: TaskRound<'_>, task_hosts: &TaskHosts) {
         let (recipients, certainty) = self.variable_recipients(round, task_hosts);
-        let mut layers = match (round.task.option(&["", "file"]), self.render_option(round, &["dir"])) {
+        let mut layers = match (round.task.option(&[FREE_FORM, "file"]), self.render_option(round, &["dir"]))
+        {
             (Some(file), _) => self.read_variable_file(round.host, round.context, file, certainty),
             (None, Some(folder)) => self.layers_in_folder(round, folder.as_str()),
             (None, None) => Vec::new(),
@@ -188,7 +189,7 @@ impl PlaybookRun<'_, '_, '_> {
             layers.push(VariableLayer::Unreadable);
         }
         // An unknown name, as in `include_vars: "{{ item }}"`, may come from a search such as `with_first_found`.
-        if self.render_option(round, &["", "file"]).is_some_and(|file| file.known().is_none()) {
+        if self.render_option(round, &[FREE_FORM, "file"]).is_some_and(|file| file.known().is_none()) {
             layers.splice(0..0, self.layers_in_searched_files(round));
         }
 

@@ -4,7 +4,7 @@ use super::followed::{self, AnsibleModule};
 use super::progress::EarlyExit;
 use super::roles::AnsibleRole;
 use super::run::{PlaybookRun, TaskContext, TaskHosts, limit_certainty};
-use super::task::{self, AnsibleTask, TaskCertainty};
+use super::task::{self, AnsibleTask, FREE_FORM, TaskCertainty};
 use crate::shared::prelude::*;
 use kraftlint_reading::jinja::JinjaValue;
 use kraftlint_reading::text::HOLE;
@@ -37,7 +37,7 @@ impl MetaAction {
             "end_host" => MetaAction::End(EndScope::Host),
             "end_batch" => MetaAction::End(EndScope::Batch),
             "end_play" => MetaAction::End(EndScope::Play),
-            _ if followed::contains_word(followed::HARMLESS_META_ACTIONS, name) => MetaAction::Harmless,
+            _ if followed::HARMLESS_META_ACTIONS.contains(&name) => MetaAction::Harmless,
             _ => MetaAction::Unsupported,
         }
     }
@@ -52,7 +52,7 @@ impl PlaybookRun<'_, '_, '_> {
         hosts: &TaskHosts,
         context: &TaskContext,
     ) {
-        let action = MetaAction::parse(task.option(&[""]).map_or("", JinjaValue::raw_text));
+        let action = MetaAction::parse(task.option(&[FREE_FORM]).map_or("", JinjaValue::raw_text));
         let evaluated_host_count = match action {
             MetaAction::FlushHandlers => return self.flush_handlers(hosts, context),
             // The condition is only evaluated for the first host, which decides for all.
@@ -86,6 +86,7 @@ impl PlaybookRun<'_, '_, '_> {
         }
     }
 
+    /// Records that `host` may leave the role or the play here. `end_host` also makes the lists of active hosts unknown.
     fn record_early_exit(&mut self, scope: EndScope, host: usize, certainty: TaskCertainty) {
         let Some(checkpoint) = self.state.hosts.get(host).map(|variables| variables.checkpoint()) else {
             return;

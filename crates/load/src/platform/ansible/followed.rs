@@ -1,10 +1,11 @@
 //! The keywords, modules, options and settings of Ansible that kraftlint supports.
 //!
-//! An unsupported one makes the variables unknown that it could set. The word lists in this file are separated by spaces.
+//! An unsupported one makes the variables unknown that it could set.
 //!
 //! Source: `fattributes` of `Play` and `Task`, the modules, and `config/base.yml` of ansible-core 2.19.
 
 use super::containers::{CONTAINER_MODULES, EDIT_MODULES};
+use super::inventories::DEFAULT_YAML_EXTENSIONS;
 use kraftlint_reading::jinja::JinjaValue;
 
 /// The modules that matter for Kafka, or for the variables of later tasks.
@@ -53,53 +54,141 @@ impl AnsibleModule {
     /// Returns `true` if each of the `options` of this module is supported or harmless.
     pub(super) fn supports_options(self, options: &JinjaValue) -> bool {
         let supported = match self {
-            AnsibleModule::ImportTasks | AnsibleModule::IncludeTasks => "file apply static",
-            AnsibleModule::ImportRole | AnsibleModule::IncludeRole => {
-                "name role apply public tasks_from vars_from defaults_from rolespec_validate allow_duplicates"
-            }
-            AnsibleModule::IncludeVars => "file name",
-            AnsibleModule::Template | AnsibleModule::Copy => {
-                "src dest content force remote_src lstrip_blocks owner group mode backup validate attributes \
-                 checksum decrypt directory_mode follow local_follow newline_sequence selevel serole setype \
-                 seuser unsafe_writes"
-            }
+            AnsibleModule::ImportTasks | AnsibleModule::IncludeTasks => TASK_FILE_OPTIONS,
+            AnsibleModule::ImportRole | AnsibleModule::IncludeRole => ROLE_OPTIONS,
+            AnsibleModule::IncludeVars => INCLUDE_VARS_OPTIONS,
+            AnsibleModule::Template | AnsibleModule::Copy => TEMPLATE_AND_COPY_OPTIONS,
             _ => return true,
         };
-        // The free-form argument, as in `include_tasks: setup.yml`, has an empty key.
-        options
-            .entries()
-            .all(|(key, _)| key.raw_text().is_empty() || contains_word(supported, key.raw_text()))
+        options.entries().all(|(key, _)| key.raw_text() == FREE_FORM || supported.contains(&key.raw_text()))
     }
 }
 
+/// The name under which a free-form argument, such as the file in `include_tasks: setup.yml`, is stored among the options of a task.
+pub(super) const FREE_FORM: &str = "";
+
+// The options that are supported or harmless, for the modules whose options are checked.
+const TASK_FILE_OPTIONS: &[&str] = &["file", "apply", "static"];
+const ROLE_OPTIONS: &[&str] = &[
+    "name",
+    "role",
+    "apply",
+    "public",
+    "tasks_from",
+    "vars_from",
+    "defaults_from",
+    "rolespec_validate",
+    "allow_duplicates",
+];
+const INCLUDE_VARS_OPTIONS: &[&str] = &["file", "name"];
+const TEMPLATE_AND_COPY_OPTIONS: &[&str] = &[
+    "src",
+    "dest",
+    "content",
+    "force",
+    "remote_src",
+    "lstrip_blocks",
+    "owner",
+    "group",
+    "mode",
+    "backup",
+    "validate",
+    "attributes",
+    "checksum",
+    "decrypt",
+    "directory_mode",
+    "follow",
+    "local_follow",
+    "newline_sequence",
+    "selevel",
+    "serole",
+    "setype",
+    "seuser",
+    "unsafe_writes",
+];
+
 /// The keywords that are supported with any value, in addition to the loops `with_…`.
-const SUPPORTED_KEYWORDS: &str = "\
-    when vars register tags notify loop args block rescue always delegate_to listen role \
-    hosts tasks roles pre_tasks post_tasks handlers vars_files vars_prompt serial order strategy";
+const SUPPORTED_KEYWORDS: &[&str] = &[
+    "when",
+    "vars",
+    "register",
+    "tags",
+    "notify",
+    "loop",
+    "args",
+    "block",
+    "rescue",
+    "always",
+    "delegate_to",
+    "listen",
+    "role",
+    "hosts",
+    "tasks",
+    "roles",
+    "pre_tasks",
+    "post_tasks",
+    "handlers",
+    "vars_files",
+    "vars_prompt",
+    "serial",
+    "order",
+    "strategy",
+];
 
 /// The keywords that neither set a variable nor skip a task.
-const HARMLESS_KEYWORDS: &str = "\
-    name become become_user become_method become_flags become_exe changed_when environment ignore_errors \
-    no_log any_errors_fatal async collections connection debugger delay diff fact_path force_handlers \
-    gather_facts gather_subset gather_timeout ignore_unreachable max_fail_percentage poll port remote_user \
-    sudo sudo_user throttle timeout user";
+const HARMLESS_KEYWORDS: &[&str] = &[
+    "name",
+    "become",
+    "become_user",
+    "become_method",
+    "become_flags",
+    "become_exe",
+    "changed_when",
+    "environment",
+    "ignore_errors",
+    "no_log",
+    "any_errors_fatal",
+    "async",
+    "collections",
+    "connection",
+    "debugger",
+    "delay",
+    "diff",
+    "fact_path",
+    "force_handlers",
+    "gather_facts",
+    "gather_subset",
+    "gather_timeout",
+    "ignore_unreachable",
+    "max_fail_percentage",
+    "poll",
+    "port",
+    "remote_user",
+    "sudo",
+    "sudo_user",
+    "throttle",
+    "timeout",
+    "user",
+];
 
 /// The keywords that only a play has. In the entry of a role, these names are parameters.
-const PLAY_ONLY_KEYWORDS: &str = "hosts order roles serial strategy user";
+const PLAY_ONLY_KEYWORDS: &[&str] = &["hosts", "order", "roles", "serial", "strategy", "user"];
 
-const SUPPORTED_LOOP_CONTROL_KEYS: &str = "loop_var index_var label pause extended extended_allitems";
+const SUPPORTED_LOOP_CONTROL_KEYS: &[&str] =
+    &["loop_var", "index_var", "label", "pause", "extended", "extended_allitems"];
 
 /// The actions of `meta` that change neither variables nor the remaining tasks.
-pub(super) const HARMLESS_META_ACTIONS: &str = "noop reset_connection clear_host_errors refresh_inventory";
+pub(super) const HARMLESS_META_ACTIONS: &[&str] =
+    &["noop", "reset_connection", "clear_host_errors", "refresh_inventory"];
 
 /// The settings in `ansible.cfg` that change the variables of hosts and are not supported, each with its harmless values.
-const UNSUPPORTED_SETTINGS: [(&str, &str); 6] = [
-    ("force_valid_group_names", "never ignore"),
-    ("playbook_vars_root", "top"),
-    ("precedence", ""),
-    ("vars_plugins", "~/.ansible/plugins/vars /usr/share/ansible/plugins/vars"),
-    ("vars_plugins_enabled", "host_group_vars ansible.builtin.host_group_vars"),
-    ("yaml_valid_extensions", ".yml .yaml .json"),
+const UNSUPPORTED_SETTINGS: [(&str, &[&str]); 6] = [
+    ("force_valid_group_names", &["never", "ignore"]),
+    ("playbook_vars_root", &["top"]),
+    ("precedence", &[]),
+    ("vars_plugins", &["~/.ansible/plugins/vars", "/usr/share/ansible/plugins/vars"]),
+    ("vars_plugins_enabled", &["host_group_vars", "ansible.builtin.host_group_vars"]),
+    ("yaml_valid_extensions", DEFAULT_YAML_EXTENSIONS),
 ];
 
 /// Returns the module that the `key` of a task names, such as `ansible.builtin.copy`, or `None` if it is not one that matters.
@@ -144,7 +233,7 @@ fn action_sets_variables(action: &JinjaValue) -> bool {
     name.and_then(|name| parse_module(name, &JinjaValue::Null)).is_some_and(AnsibleModule::sets_variables)
 }
 
-/// Returns `Some(true)` if the keyword `key` with `value` is supported or harmless, and `None` if `key` is not a keyword.
+/// Returns whether the keyword `key` with `value` is supported or harmless, or `None` if `key` is not a keyword.
 ///
 /// The keyword may belong to a play, a role, a block or a task. For a task, `task_module` is its module.
 pub(super) fn keyword_support(
@@ -155,15 +244,16 @@ pub(super) fn keyword_support(
     Some(match key {
         // Only a literal boolean is supported, not `run_once: "{{ once }}"`.
         "run_once" | "delegate_facts" | "check_mode" => matches!(value, JinjaValue::Bool(..)),
+        // Retries and custom failures are not simulated, which only matters if the task sets variables.
         "until" | "retries" | "failed_when" => !task_module.is_some_and(AnsibleModule::sets_variables),
         "loop_control" => {
-            value.entries().all(|(key, _)| contains_word(SUPPORTED_LOOP_CONTROL_KEYS, key.raw_text()))
+            value.entries().all(|(key, _)| SUPPORTED_LOOP_CONTROL_KEYS.contains(&key.raw_text()))
         }
         "module_defaults" => {
             value.entries().all(|(name, options)| are_harmless_defaults(name.raw_text(), options))
         }
-        _ if contains_word(HARMLESS_KEYWORDS, key)
-            || contains_word(SUPPORTED_KEYWORDS, key)
+        _ if HARMLESS_KEYWORDS.contains(&key)
+            || SUPPORTED_KEYWORDS.contains(&key)
             || key.starts_with("with_") =>
         {
             true
@@ -181,18 +271,11 @@ fn are_harmless_defaults(name: &str, options: &JinjaValue) -> bool {
 
 /// Returns `true` if `key` is a keyword of tasks. Any other key of a task names its module, and any other key of a role is a parameter.
 pub(super) fn is_keyword_of_task(key: &str) -> bool {
-    keyword_support(key, &JinjaValue::Null, None).is_some() && !contains_word(PLAY_ONLY_KEYWORDS, key)
+    keyword_support(key, &JinjaValue::Null, None).is_some() && !PLAY_ONLY_KEYWORDS.contains(&key)
 }
 
 /// Returns `true` unless the setting `key` of `ansible.cfg` changes the variables of hosts in an unsupported way.
 pub(super) fn is_harmless_setting(key: &str, values: &[&str]) -> bool {
     let unsupported = UNSUPPORTED_SETTINGS.iter().find(|(name, _)| *name == key);
-    unsupported
-        .is_none_or(|(_, harmless_values)| values.iter().all(|value| contains_word(harmless_values, value)))
-}
-
-/// Returns `true` if `word` is one of the space-separated words in `list`.
-pub(super) fn contains_word(list: &str, word: &str) -> bool {
-    // The substring search rules out most words before the list is split.
-    list.contains(word) && list.split(' ').any(|listed| listed == word)
+    unsupported.is_none_or(|(_, harmless_values)| values.iter().all(|value| harmless_values.contains(value)))
 }

@@ -20,6 +20,8 @@ pub(super) enum InventorySection {
 }
 
 /// Adds the groups, hosts and variables in `file` to `inventory`. Returns `None` if the file is invalid or the budget runs out.
+///
+/// Also logs the comments after hosts, and hides the values of secrets in the sources.
 pub(super) fn read_into(
     reader: &mut Reader<'_>,
     file: FileId,
@@ -44,6 +46,7 @@ pub(super) fn read_into(
             continue;
         }
 
+        // A line below an invalid header, such as `[kafka:var]`, makes the file invalid.
         match section? {
             InventorySection::Hosts => {
                 add_host_line(&line_words, group, inventory, &mut reader.sources, budget)?;
@@ -156,15 +159,14 @@ fn parse_python_literal(written: Slice<'_>, budget: &Budget) -> JinjaValue {
             JinjaValue::string_or_template(written.to_text())
         }
         _ if text.starts_with(['[', '{']) => parse_collection(literal, budget),
-        // Tuples such as `(1, 2)` and `1,2`, and numbers such as `0x1f` and `1_000`, are not supported.
-        _ if text.starts_with('(')
-            || text.starts_with("0x")
-            || text.split([',', '_']).all(is_decimal_number) =>
-        {
-            JinjaValue::Unknown
-        }
+        _ if is_unsupported_literal(text) => JinjaValue::Unknown,
         _ => JinjaValue::string_or_template(written.to_text()),
     }
+}
+
+/// Returns `true` for a tuple such as `(1, 2)` or `1,2`, or for a number such as `0x1f` or `1_000`.
+fn is_unsupported_literal(text: &str) -> bool {
+    text.starts_with('(') || text.starts_with("0x") || text.split([',', '_']).all(is_decimal_number)
 }
 
 /// Returns `true` for a decimal integer or float. Python does not allow leading zeros in an integer, so `007` is not one.

@@ -12,7 +12,14 @@ use kraftlint_reading::yaml::NodeId;
 /// The names of the folders in which inventories are usually kept.
 pub(crate) const INVENTORY_FOLDERS: [&str; 3] = ["inventory", "inventories", "environments"];
 
-/// The keys that a group may have in a YAML inventory, separated by spaces.
+/// The suffixes of the files that Ansible skips in an inventory folder.
+pub(super) const IGNORED_SUFFIXES: &[&str] =
+    &[".pyc", ".pyo", ".swp", ".bak", "~", ".rpm", ".md", ".txt", ".rst", ".orig", ".cfg", ".retry"];
+
+/// The extensions of YAML inventories and variable files, unless `yaml_valid_extensions` sets others.
+pub(super) const DEFAULT_YAML_EXTENSIONS: &[&str] = &[".yml", ".yaml", ".json"];
+
+/// The keys that a group may have in a YAML inventory, separated by spaces as [`spelling::intended_word`] expects.
 pub(super) const GROUP_KEYS: &str = "children hosts vars";
 
 /// A file that is an inventory, or a part of one.
@@ -44,6 +51,7 @@ pub(super) fn find_inventory_files(
     inventories
 }
 
+/// Returns the INI inventories that git does not ignore, among the listed files and those that the user has named.
 fn find_ini_inventories(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<InventoryFile> {
     let files = reader.files;
     let listed = files.listed(&|name| matches!(by_name::extension(name), "" | "cfg") || has_ini_name(name));
@@ -114,7 +122,7 @@ fn has_standard_name(file: &str) -> bool {
 /// Returns the range of the `[group]` for Kafka, or else of the first one. Returns `None` if `text` is not an INI inventory.
 ///
 /// In an inventory, a header is followed by a host, whereas other INI files have `key = value` there. A file with a standard name
-/// may have mistakes, and needs no group: its first host is returned instead.
+/// may have mistakes, and needs no group: its first host is returned instead, unless the line is just `localhost`.
 fn ini_anchor(file: &str, text: &[u8]) -> Option<Range<usize>> {
     let has_standard_name = has_standard_name(file);
     // A header is required for this, because `/etc/hosts` has a standard name and lines such as `10.0.0.1 kafka1`.
@@ -131,8 +139,8 @@ fn ini_anchor(file: &str, text: &[u8]) -> Option<Range<usize>> {
     }
 
     let first_line = kafka_signs::lines(text).next()?;
-    if !has_standard_name || !is_host_line(first_line.text, allows_mistakes) || first_line.text == "localhost"
-    {
+    let starts_with_host = is_host_line(first_line.text, allows_mistakes) && first_line.text != "localhost";
+    if !has_standard_name || !starts_with_host {
         return None;
     }
     Some(first_line.range_of(first_line.text.split_whitespace().next()?))
@@ -159,6 +167,11 @@ fn yaml_anchor(tree: &YamlTree) -> Option<Span> {
     let groups = entries.into_iter().filter(|entry| is_yaml_group(tree, entry.value));
     let group = groups.min_by_key(|group| !tree.str(group.key).is_some_and(mentions_kafka_or_kraft))?;
     Some(tree.span(group.key))
+}
+
+/// Returns `true` if `key` is one of the [`GROUP_KEYS`].
+pub(super) fn is_group_key(key: &str) -> bool {
+    GROUP_KEYS.split(' ').any(|group_key| group_key == key)
 }
 
 /// Returns `true` if `node` has a mapping under `hosts` or `children`, and only has the keys of a group or misspellings of them.

@@ -3,17 +3,13 @@
 //! Files belong together if `ansible.cfg` names them or their folder, or if they share an inventory folder and complement each other.
 //! A *stage* is an environment such as `dev` or `prod`.
 
-use super::inventories::{self, GROUP_KEYS, INVENTORY_FOLDERS, InventoryFile};
+use super::inventories::{self, IGNORED_SUFFIXES, INVENTORY_FOLDERS, InventoryFile};
 use super::inventory::{ALL_GROUP, Inventory, UNGROUPED};
+use super::inventory_supplements::{Supplement, classify_supplement};
 use super::repository::AnsibleRepository;
-use super::{data, followed, ini};
-use crate::shared::files::reader::contains_any_word;
+use super::{data, ini};
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs;
 use kraftlint_reading::budget::Budget;
-
-/// The suffixes of the files that Ansible skips in an inventory folder, separated by spaces.
-const IGNORED_SUFFIXES: &str = ".pyc .pyo .swp .bak ~ .rpm .md .txt .rst .orig .cfg .retry";
 
 /// Files and folders that may be passed to Ansible together.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -23,18 +19,7 @@ struct InventorySource {
     is_configured: bool,
 }
 
-/// What a file next to an inventory adds to it.
-enum Supplement {
-    Hosts(InventoryFile),
-    /// Variables, or groups of groups.
-    Variables(InventoryFile),
-    /// The plugin `constructed`, which makes groups and variables for the hosts of other files.
-    Constructed,
-    /// Another plugin, a script, or a file that is encrypted or unreadable.
-    Dynamic,
-}
-
-/// Reads the inventories that `files` belong to. Inventories without hosts are left out.
+/// Reads the inventories that `files` belong to. Inventories without hosts are left out, and any limit that is reached is logged.
 pub(super) fn read_inventories(
     repository: &mut AnsibleRepository<'_, '_>,
     files: &[InventoryFile],
@@ -67,7 +52,9 @@ fn source_of(repository: &AnsibleRepository<'_, '_>, inventory_file: &InventoryF
     let configured = &repository.config(folder).inventory;
     let covers_file =
         |entry: &String| entry == file || (path::is_below(file, entry) && !names_stage_below(file, entry));
-    if configured.iter().any(covers_file) && configured != &[file] {
+    // `inventory = prod/brokers.ini` names nothing to merge the file with, so the name of its folder decides below.
+    let names_only_this_file = configured == &[file];
+    if configured.iter().any(covers_file) && !names_only_this_file {
         return InventorySource { paths: configured.clone(), is_configured: true };
     }
 
@@ -192,6 +179,7 @@ fn list_files(repository: &AnsibleRepository<'_, '_>, source: &InventorySource) 
     for entry in &source.paths {
         let config = repository.config(entry);
         let mut files = Vec::from_iter(repository.files_below(entry).cloned());
+        // An entry with nothing below it is a file.
         if files.is_empty() {
             all_files.push(entry.clone());
             continue;
@@ -211,66 +199,11 @@ fn list_files(repository: &AnsibleRepository<'_, '_>, source: &InventorySource) 
 
 /// Returns `true` if Ansible skips a file or folder with this `name` when it reads an inventory folder.
 fn is_skipped_by_ansible(name: &str, configured_extensions: &[String]) -> bool {
-    let mut suffixes = IGNORED_SUFFIXES.split(' ').chain(configured_extensions.iter().map(String::as_str));
+    let mut suffixes =
+        IGNORED_SUFFIXES.iter().copied().chain(configured_extensions.iter().map(String::as_str));
     name.starts_with('.')
         || matches!(name, "group_vars" | "host_vars" | "vars_plugins")
         || suffixes.any(|suffix| name.ends_with(suffix))
-}
-
-/// Returns what the file `name` adds to the inventory next to it, or `None` if it is not an inventory source.
-fn classify_supplement(reader: &mut Reader<'_>, name: &str) -> Option<Supplement> {
-    let Ok(content) = reader.content(name) else { return Some(Supplement::Dynamic) };
-    let text = content.bytes();
-    if let Some(plugin) = code_lines(text).find(|line| line.starts_with("plugin:")) {
-        return Some(if plugin.contains("constructed") {
-            Supplement::Constructed
-        } else {
-            Supplement::Dynamic
-        });
-    }
-    // An encrypted file such as `vault.yml` only holds secrets, but any other may hold hosts.
-    if text.starts_with(b"#!") || (text.starts_with(b"$ANSIBLE_VAULT") && !data::is_secrets_file(name)) {
-        return Some(Supplement::Dynamic);
-    }
-
-    let is_yaml = contains_any_word(text, &["vars:", "hosts:", "children:"]);
-    if !is_yaml && !looks_like_ini(text) {
-        return None;
-    }
-
-    let file = reader.open(name).ok()?;
-    let lists_hosts = if is_yaml {
-        if !has_only_yaml_groups(reader, file) {
-            return None;
-        }
-        contains_any_word(text, &[" hosts:"])
-    } else {
-        let may_list_hosts = |line: &str| !line.ends_with(":vars]") && !line.ends_with(":children]");
-        // The first line is a header, or else an ungrouped host.
-        may_list_hosts(code_lines(text).next()?)
-            || code_lines(text).any(|line| line.starts_with('[') && may_list_hosts(line))
-    };
-    let file = InventoryFile { anchor: Span::new(file, 0..0), is_yaml };
-    Some(if lists_hosts { Supplement::Hosts(file) } else { Supplement::Variables(file) })
-}
-
-/// Returns the lines of `text` that are neither empty nor comments.
-fn code_lines(text: &[u8]) -> impl Iterator<Item = &str> {
-    kafka_signs::lines(text).map(|line| line.text)
-}
-
-/// Returns `true` if `text` has a section header, or only lines such as `kafka1 id=1`.
-fn looks_like_ini(text: &[u8]) -> bool {
-    let is_assignment = |word: &str| word.find('=').is_some_and(|name_length| name_length > 0);
-    code_lines(text).any(|line| line.starts_with('[') && line.ends_with(']'))
-        || code_lines(text).all(|line| line.split_whitespace().nth(1).is_some_and(is_assignment))
-}
-
-/// Returns `true` if the second level of the YAML `file` has keys, and all of them are keys of a group.
-fn has_only_yaml_groups(reader: &mut Reader<'_>, file: FileId) -> bool {
-    let groups = data::read_yaml(reader, file);
-    let entries = Vec::from_iter(groups.entries().flat_map(|(_, group)| group.entries()));
-    !entries.is_empty() && entries.iter().all(|(key, _)| followed::contains_word(GROUP_KEYS, key.raw_text()))
 }
 
 /// Parses `files` into one inventory, which `place` represents. Returns `None` if a file is invalid or a limit is reached.

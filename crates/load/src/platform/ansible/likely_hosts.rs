@@ -1,6 +1,7 @@
 //! Guesses the hosts of the play for Kafka if the files do not name them, because its `hosts` is a variable or there is no inventory.
 //!
 //! The play is tried on all hosts. Those for which a node id is set individually are taken to be its hosts.
+//! A missing inventory is first replaced with one that has the hosts in `host_vars`.
 
 use super::inventory::{ALL_GROUP, Inventory, LikelyHosts};
 use super::repository::{AnsibleRepository, PlaybookGoal};
@@ -128,9 +129,7 @@ fn only_play_for_kafka(
     playbooks: &[&str],
 ) -> Option<LikelyHosts> {
     let mut playbooks = playbooks.to_vec();
-    playbooks.retain(|playbook| {
-        repository.file_may_set_up(PlaybookGoal::Server, playbook, path::parent(playbook), 0)
-    });
+    playbooks.retain(|playbook| repository.playbook_may_set_up(PlaybookGoal::Server, playbook));
 
     let mut plays = plays_for_kafka(repository, &playbooks)?;
     let play = plays.pop()?;

@@ -40,9 +40,8 @@ impl PlaybookRun<'_, '_, '_> {
         }
         self.record_triggered_restarts(task_yaml, hosts, context);
 
-        let followed_hosts = &Vec::from_iter(
-            acting_hosts.iter().copied().filter(|(_, certainty)| *certainty > TaskCertainty::Unfollowed),
-        );
+        let followed_hosts =
+            &Vec::from_iter(acting_hosts.iter().copied().filter(|(_, certainty)| certainty.is_followed()));
         // A rehearsal follows cluster ids through task results. A comparison of two revisions needs what each task changes.
         let mut results = HashMap::default();
         if self.state.rehearsal.is_some() {
@@ -172,8 +171,7 @@ impl PlaybookRun<'_, '_, '_> {
         let path = options.get("path").or(options.get("dest")).map_or("", JinjaValue::raw_text);
         self.record_firewall_file_change(round, path);
 
-        let is_relevant =
-            round.task.module == AnsibleModule::Edit || round.certainty > TaskCertainty::OnSomeHosts;
+        let is_relevant = round.task.module == AnsibleModule::Edit || round.certainty.is_likely();
         if is_relevant && let Some(setup) = self.setup_for_new_entry(round, options.estimated_bytes()) {
             setup.container_and_edit_tasks.push((round.task.module_key.clone(), options));
         }

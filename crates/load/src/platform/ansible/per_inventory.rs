@@ -39,6 +39,7 @@ pub(super) fn read_all(
     reader.failed_files
 }
 
+/// Reads the inventories one by one, within budgets that they share.
 struct DeploymentReader<'d, 'r, 'a> {
     repository: &'d mut AnsibleRepository<'r, 'a>,
     results: &'d mut AnsibleResults,
@@ -66,6 +67,7 @@ struct InventoryWithPlaybooks<'t> {
 }
 
 impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
+    /// Chooses the playbooks, the representing folder and the hosts for `inventory`, and adds its deployment.
     fn read_inventory(&mut self, inventory: Inventory, whole_repository: &AnsibleProject<'_>) {
         let Some(first_file) = inventory.files.first() else { return };
         let sources = &self.repository.reader.sources;
@@ -139,6 +141,8 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
     }
 
     /// Simulates the playbooks that set up nodes, and then cp-ansible if they give none. Returns `None` if a limit is reached.
+    ///
+    /// Logs the mistakes and the limit. A mistake at which Ansible stops adds the inventory to `failed_files`.
     fn run_node_playbooks(
         &mut self,
         target: InventoryWithPlaybooks<'_>,
@@ -148,9 +152,9 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
         let outcome = budget.run_part(|| {
             let mut runner = self.runner(target, budget);
             let mut results = runner.run_playbooks(&project.node_playbooks, Some(&mut mistakes));
-            if !confluent::is_kraft_inventory(inventory)
-                || results.iter().flat_map(|result| &result.machines_by_host).any(has_nodes)
-            {
+            let has_own_nodes = || results.iter().flat_map(|result| &result.machines_by_host).any(has_nodes);
+            let needs_cp_ansible = confluent::is_kraft_inventory(inventory) && !has_own_nodes();
+            if !needs_cp_ansible {
                 return (VariantKind::Inventory, results);
             }
             results.extend(runner.run_cp_ansible(&project.all_playbooks, &mut mistakes));
@@ -184,6 +188,7 @@ impl<'r, 'a> DeploymentReader<'_, 'r, 'a> {
                     GapCause::OverLimit,
                     reason,
                 ));
+                // The playbooks that were skipped may change any firewall.
                 unknown_firewall_change = Some(inventory.place);
             }
         }

@@ -44,6 +44,7 @@ impl PlaybookRun<'_, '_, '_> {
         }
     }
 
+    /// Selects the hosts of a play, loads its roles and variables, and runs it for each batch.
     fn run_play(&mut self, play_yaml: &JinjaValue, import_context: &TaskContext) {
         let context = self.begin_play(play_yaml, import_context);
         let selection = self.select_hosts(play_yaml);
@@ -145,6 +146,7 @@ impl PlaybookRun<'_, '_, '_> {
         }
     }
 
+    /// Loads the play's `vars_files` for each of the `hosts`, since their paths may depend on the variables of a host.
     fn read_vars_files(&mut self, play_yaml: &JinjaValue, hosts: &[usize], context: &TaskContext) {
         for file in play_yaml.get("vars_files").into_iter().flat_map(JinjaValue::as_list) {
             for &host in hosts {
@@ -159,6 +161,7 @@ impl PlaybookRun<'_, '_, '_> {
         }
     }
 
+    /// Makes `batch` the current one, and runs `pre_tasks`, the roles with `tasks`, and `post_tasks`, each followed by the handlers.
     fn run_batch(&mut self, play: &PreparedPlay<'_>, batch: &HostBatch<'_>) {
         let names = if play.has_known_order && batch.is_exact {
             self.host_names(batch.hosts)

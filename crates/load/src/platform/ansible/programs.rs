@@ -127,11 +127,10 @@ impl HostPrograms {
             by_name::is_read_as_script(source) && !contains_any_word(source.bytes(), &["{{", "{%"]);
         let runs_kafka = contains_any_word(text.as_str().as_bytes(), &TOOL_SIGNS)
             || text.as_str().contains("kafka-server-start");
-        if was_read_for_node
-            || is_read_in_place
-            || !runs_kafka
-            || !self.record_if_new(played.host, file.source_file, text.as_str())
-        {
+        if was_read_for_node || is_read_in_place || !runs_kafka {
+            return;
+        }
+        if !self.record_if_new(played.host, file.source_file, text.as_str()) {
             return;
         }
 

@@ -6,6 +6,7 @@ use super::variables::VariableCheckpoint;
 use crate::shared::prelude::*;
 use kraftlint_reading::jinja::JinjaValue;
 
+/// The early exits, the roles that have run, and the notified handlers of the current play.
 #[derive(Default)]
 pub(super) struct PlayProgress {
     /// The hosts that may have left the play, for example through `meta: end_host`.

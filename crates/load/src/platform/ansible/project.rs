@@ -17,8 +17,9 @@ pub(super) struct AnsibleProject<'p> {
 impl<'p> AnsibleProject<'p> {
     /// Returns the project of an inventory: the playbooks that share the longest path with it, and the scripts that are at least as near.
     pub(super) fn nearest_to(&self, inventory_file: &str, sources: &Sources) -> AnsibleProject<'p> {
-        let shared_length = |file: &str| Some(path::common_folder(path::parent(file), inventory_file).len());
-        let longest = self.all_playbooks.iter().filter_map(|playbook| shared_length(playbook)).max();
+        let shared_length = |file: &str| path::common_folder(path::parent(file), inventory_file).len();
+        // Without any playbook, all scripts belong to the project.
+        let longest = self.all_playbooks.iter().map(|playbook| shared_length(playbook)).max().unwrap_or(0);
         let nearest = |playbooks: &[&'p str]| {
             Vec::from_iter(playbooks.iter().copied().filter(|playbook| shared_length(playbook) == longest))
         };

@@ -15,6 +15,11 @@ impl AnsibleRepository<'_, '_> {
         self.file_may_set_up(goal, playbook, path::parent(playbook), 0)
     }
 
+    /// Returns `true` if the role in `role_folder` may set up a broker or a controller.
+    pub(super) fn role_may_set_up_server(&mut self, role_folder: &str, playbook_folder: &str) -> bool {
+        self.role_may_set_up(PlaybookGoal::Server, role_folder, playbook_folder, 0)
+    }
+
     /// Returns `true` if the roles and files that one `play` of a playbook names may set up `goal`.
     pub(super) fn play_may_set_up(&mut self, goal: PlaybookGoal, play: &JinjaValue, playbook: &str) -> bool {
         self.references_may_set_up(goal, &References::in_value(play), playbook, path::parent(playbook), 0)
@@ -23,7 +28,7 @@ impl AnsibleRepository<'_, '_> {
     /// Returns `true` if `file` may set up `goal`, itself or through the roles and files that it names.
     ///
     /// `depth` is the number of references that were followed to reach the file.
-    pub(super) fn file_may_set_up(
+    fn file_may_set_up(
         &mut self,
         goal: PlaybookGoal,
         file: &str,
@@ -45,7 +50,7 @@ impl AnsibleRepository<'_, '_> {
     }
 
     /// Returns `true` if a template, file, task, variable or dependency of the role in `role_folder` may set up `goal`.
-    pub(super) fn role_may_set_up(
+    fn role_may_set_up(
         &mut self,
         goal: PlaybookGoal,
         role_folder: &str,
@@ -103,14 +108,14 @@ impl AnsibleRepository<'_, '_> {
         depth: usize,
         search: impl FnOnce(&mut Self) -> bool,
     ) -> bool {
-        if let Some(answer) = self.goal_cache.get(&(goal, path.to_owned())) {
+        if let Some(answer) = self.caches.goals.get(&(goal, path.to_owned())) {
             return *answer;
         }
         // This provisional answer ends a cycle of references.
-        self.goal_cache.insert((goal, path.to_owned()), false);
+        self.caches.goals.insert((goal, path.to_owned()), false);
         // Anything may lie beyond the depth limit. Simulating the playbook then reports that limit.
         let answer = depth >= MAX_DEPTH || search(self);
-        self.goal_cache.insert((goal, path.to_owned()), answer);
+        self.caches.goals.insert((goal, path.to_owned()), answer);
         answer
     }
 }

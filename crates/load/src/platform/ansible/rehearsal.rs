@@ -8,6 +8,7 @@ use std::cell::Cell;
 use crate::shared::prelude::*;
 use kraftlint_reading::jinja::{JinjaValue, StandIn, StandInKind, TracedText};
 
+/// What a rehearsal of one playbook has generated, written and run so far.
 #[derive(Default)]
 pub(super) struct Rehearsal {
     playbook: String,

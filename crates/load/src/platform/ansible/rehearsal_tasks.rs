@@ -222,7 +222,7 @@ impl PlaybookRun<'_, '_, '_> {
             script.push(line, None);
         }
 
-        if round.certainty > TaskCertainty::OnSomeHosts && self.budget.spend_bytes(script.estimated_bytes()) {
+        if round.certainty.is_likely() && self.budget.spend_bytes(script.estimated_bytes()) {
             rehearsal.commands.entry(round.machine).or_default().push(script);
         }
     }

@@ -32,8 +32,9 @@ impl PlaybookRun<'_, '_, '_> {
     ) {
         let Some(task) = AnsibleTask::parse_with(task_yaml, removing_module) else { return };
         let Some(place) = task.module_key.place() else { return };
-        if context.is_check_mode || context.delegate.is_some() || !self.prepay_loop(task_yaml, hosts, context)
-        {
+        // In check mode nothing is deleted, and a delegated task deletes on another host.
+        let spares_host = context.is_check_mode || context.delegate.is_some();
+        if spares_host || !self.prepay_loop(task_yaml, hosts, context) {
             return;
         }
 

@@ -1,4 +1,6 @@
 //! Prepares the output of a template for the other readers: masks the values that are uncertain, and adds the text to the sources.
+//!
+//! Also gives such a file its path in the model, and describes the lines that could not be evaluated.
 
 use crate::shared::prelude::*;
 use crate::shared::properties::owner;

@@ -12,6 +12,8 @@ use kraftlint_reading::jinja::RenderedTemplate;
 use kraftlint_reading::text::{HOLE, Holes as _};
 
 /// Returns the project of a rendered Compose file and its active profiles, or `None` if unknown parts may have broken its syntax.
+///
+/// Unknown lines are left out. They make the environment of each service incomplete, and its ports too if they can add one.
 pub(super) fn read_project(
     reader: &mut Reader<'_>,
     host: &Host,
@@ -42,16 +44,7 @@ pub(super) fn read_project(
     }
 
     explain_missing_env_files(&mut project);
-    project.problems.retain(|problem| match problem {
-        // The host may have files and variables that no task puts there.
-        ComposeProblem::MissingReference { .. }
-        | ComposeProblem::WindowsPath(_)
-        | ComposeProblem::Unset { .. }
-        | ComposeProblem::Required { .. } => false,
-        // An unknown line may supply what is missing.
-        ComposeProblem::Undeclared { .. } | ComposeProblem::Invalid { .. } => gap.is_none(),
-        _ => true,
-    });
+    project.problems.retain(|problem| is_certain_on_host(problem, gap.is_some()));
     for service in &mut project.services {
         service.environment_gap = service.environment_gap.take().or(gap.clone());
         service.ports_incomplete |= gap.is_some() && !written_ports::are_complete(reader, service, contents);
@@ -62,6 +55,20 @@ pub(super) fn read_project(
     }
     project.problems.extend(gap.map(ComposeProblem::UnreadInput));
     Some((project, profiles))
+}
+
+/// Returns `true` if neither the unknown state of the host nor an unknown line of the file can explain `problem`.
+fn is_certain_on_host(problem: &ComposeProblem, has_unknown_lines: bool) -> bool {
+    match problem {
+        // The host may have files and variables that no task puts there.
+        ComposeProblem::MissingReference { .. }
+        | ComposeProblem::WindowsPath(_)
+        | ComposeProblem::Unset { .. }
+        | ComposeProblem::Required { .. } => false,
+        // An unknown line may supply what is missing.
+        ComposeProblem::Undeclared { .. } | ComposeProblem::Invalid { .. } => !has_unknown_lines,
+        _ => true,
+    }
 }
 
 /// Returns the range of each line that starts with a hole, without its line break.

@@ -1,4 +1,4 @@
-//! Makes the container deployments of a host, and gives the containers the rendered files that they mount.
+//! Makes the container deployments of a host, gives the containers the rendered files that they mount, and finds edits to those files.
 
 use std::sync::Arc;
 
@@ -89,7 +89,7 @@ pub(super) fn deployments(
 
 /// Gives a service the contents of the property files and JAAS files in its bind mounts. Anything else on the host is unknown.
 ///
-/// So is a file that one of the `edits` changes. Mounted property files are removed from `rendered`.
+/// A file that one of the `edits` changes is unknown too. Mounted property files are removed from `rendered`.
 fn mount_rendered_files(
     service: &mut ComposeService,
     host: &Host,
@@ -109,14 +109,13 @@ fn mount_rendered_files(
             path::is_below(&path_in_model(host, &server.file.path), &source)
         };
         let jaas_files = rendered.jaas_files.iter().filter(|jaas| is_mounted(jaas)).cloned();
-        for RenderedServerFile { file, text } in
-            rendered.property_files.extract_if(.., |server| is_mounted(server)).chain(jaas_files)
-        {
+        let property_files = rendered.property_files.extract_if(.., |server| is_mounted(server));
+        for RenderedServerFile { file, text } in property_files.chain(jaas_files) {
+            // If a folder is mounted, the file keeps its relative path in the container.
+            let host_path = path_in_model(host, &file.path);
             let mut target = mount.target.clone();
-            target.push_decoded(
-                path_in_model(host, &file.path).get(source.len()..).unwrap_or_default(),
-                target.span(),
-            );
+            target.push_decoded(host_path.get(source.len()..).unwrap_or_default(), target.span());
+
             let is_edited = PossibleEdits::for_path(&file.path, edits).reason().is_some();
             if !is_edited {
                 file_mounts.push(Mount { target, source: MountSource::Content(text), ..mount.clone() });
@@ -124,6 +123,7 @@ fn mount_rendered_files(
         }
     }
 
+    // The mount of a single file is replaced by the one that has its contents.
     service
         .mounts
         .retain(|mount| file_mounts.iter().all(|file| file.target.as_str() != mount.target.as_str()));

@@ -57,7 +57,7 @@ impl<'s> RenderedHost<'s> {
         setup: &'s HostSetup,
         machines: &mut TemplatedMachines,
     ) -> Self {
-        let likely_files = setup.files.iter().filter(|file| file.certainty > TaskCertainty::OnSomeHosts);
+        let likely_files = setup.files.iter().filter(|file| file.certainty.is_likely());
         let files = likely_files.filter_map(|file| Some((file, file.contents.as_ref()?)));
 
         // Env files come first, because Compose files refer to them by name.
@@ -119,6 +119,6 @@ impl<'s> RenderedHost<'s> {
 
     /// Returns the scripts of the tasks that always run, or whose conditions do not depend on the name or address of the host.
     pub(super) fn likely_scripts(&self) -> impl Iterator<Item = &RenderedScript> {
-        self.scripts.iter().filter(|script| script.certainty > TaskCertainty::OnSomeHosts)
+        self.scripts.iter().filter(|script| script.certainty.is_likely())
     }
 }

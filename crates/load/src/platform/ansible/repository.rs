@@ -6,10 +6,10 @@ use std::rc::Rc;
 use super::config::AnsibleConfig;
 use super::data;
 pub(super) use super::playbook_goal::PlaybookGoal;
+use super::role_folders::RoleFolders;
 use super::variables::VariableLayer;
 use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
-use crate::shared::search::kafka_signs;
 use kraftlint_model::deployments::template_mistakes::TemplateMistake;
 use kraftlint_reading::budget::BudgetLimit;
 use kraftlint_reading::jinja::JinjaValue;
@@ -31,7 +31,7 @@ const STEPS_PER_LOOKUP: usize = 10;
 /// How many bytes of a path cost one further step.
 const PATH_BYTES_PER_STEP: usize = 16;
 
-/// The files of a repository as Ansible sees them, with caches that all runs share.
+/// The files of a repository as Ansible sees them.
 pub(super) struct AnsibleRepository<'r, 'a> {
     pub(super) reader: &'r mut Reader<'a>,
     /// All paths in the repository, sorted.
@@ -46,26 +46,32 @@ pub(super) struct AnsibleRepository<'r, 'a> {
     pub(super) extra_variables: HashSet<String>,
     /// The playbooks that were made up for roles without one, by a made-up path.
     pub(super) generated_playbooks: HashMap<String, JinjaValue>,
+    role_folders: RoleFolders,
+    pub(super) caches: RepositoryCaches,
+}
+
+/// The answers that are computed at most once, and that all runs share.
+#[derive(Default)]
+pub(super) struct RepositoryCaches {
     /// The mistakes in each file that has been searched for them.
-    pub(super) mistake_cache: HashMap<FileId, Vec<TemplateMistake>>,
+    pub(super) mistakes: HashMap<FileId, Vec<TemplateMistake>>,
     /// Whether the file or the role at a path may set up a goal.
-    pub(super) goal_cache: HashMap<(PlaybookGoal, String), bool>,
+    pub(super) goals: HashMap<(PlaybookGoal, String), bool>,
     /// For a folder such as `group_vars`, the patterns in `.gitignore` files that may keep files out of it.
-    pub(super) ignore_pattern_cache: HashMap<String, Vec<String>>,
-    /// The folders of the roles with each name.
-    role_folders: HashMap<String, Vec<String>>,
-    yaml_cache: HashMap<FileId, JinjaValue>,
-    /// The configuration that applies in each folder.
-    config_cache: RefCell<HashMap<String, Rc<AnsibleConfig>>>,
+    pub(super) ignore_patterns: HashMap<String, Vec<String>>,
     /// The words that [`AnsibleRepository::uses_word`] looks up.
-    used_words: OnceCell<HashSet<String>>,
+    pub(super) used_words: OnceCell<HashSet<String>>,
+    /// The decoded contents of each YAML file.
+    yaml: HashMap<FileId, JinjaValue>,
+    /// The configuration that applies in each folder.
+    configs: RefCell<HashMap<String, Rc<AnsibleConfig>>>,
 }
 
 impl<'r, 'a> AnsibleRepository<'r, 'a> {
     pub(super) fn new(reader: &'r mut Reader<'a>) -> Self {
         let paths = reader.files.listed(&|_| true);
         AnsibleRepository {
-            role_folders: role_folders_by_name(&paths),
+            role_folders: RoleFolders::find(&paths),
             fact_modules: find_fact_modules(reader, &paths),
             reader,
             paths,
@@ -73,12 +79,7 @@ impl<'r, 'a> AnsibleRepository<'r, 'a> {
             unpaid_steps: Cell::new(0),
             extra_variables: HashSet::default(),
             generated_playbooks: HashMap::default(),
-            mistake_cache: HashMap::default(),
-            goal_cache: HashMap::default(),
-            ignore_pattern_cache: HashMap::default(),
-            yaml_cache: HashMap::default(),
-            config_cache: RefCell::default(),
-            used_words: OnceCell::new(),
+            caches: RepositoryCaches::default(),
         }
     }
 
@@ -86,6 +87,7 @@ impl<'r, 'a> AnsibleRepository<'r, 'a> {
         self.unpaid_steps.set(self.unpaid_steps.get() + steps);
     }
 
+    /// Returns what is at the path `name`, and adds the cost of the lookup to `unpaid_steps`.
     pub(super) fn path_kind(&self, name: &str) -> Kind {
         self.add_steps(STEPS_PER_LOOKUP + name.len() / PATH_BYTES_PER_STEP);
         self.reader.files.kind(name)
@@ -98,6 +100,8 @@ impl<'r, 'a> AnsibleRepository<'r, 'a> {
     }
 
     /// Returns the contents of a YAML file, which are unknown if it is missing, encrypted or invalid.
+    ///
+    /// Adds the file to `opened_files`. `name` may also be the path of one of the `generated_playbooks`.
     pub(super) fn read_yaml(&mut self, name: &str) -> JinjaValue {
         if let Some(playbook) = self.generated_playbooks.get(name) {
             return playbook.clone();
@@ -105,7 +109,7 @@ impl<'r, 'a> AnsibleRepository<'r, 'a> {
         let Ok(file) = self.reader.open(name) else { return JinjaValue::Unknown };
         self.add_steps(STEPS_PER_LOOKUP);
         self.opened_files.push(file);
-        self.yaml_cache.entry(file).or_insert_with(|| data::read_yaml(self.reader, file)).clone()
+        self.caches.yaml.entry(file).or_insert_with(|| data::read_yaml(self.reader, file)).clone()
     }
 
     /// Returns the variables in a file.
@@ -176,9 +180,7 @@ impl<'r, 'a> AnsibleRepository<'r, 'a> {
 
     /// Returns the folder of the role `name`, which may also be a path or have the form `namespace.collection.role`.
     pub(super) fn find_role(&self, name: &str, playbook_folder: &str) -> Option<String> {
-        let last_part = path::file_name(name.trim_end_matches('/'));
-        let without_collection = || self.role_folders.get(last_part.splitn(3, '.').nth(2)?);
-        let candidates = self.role_folders.get(last_part).or_else(without_collection)?;
+        let candidates = self.role_folders.candidates(name)?;
         self.add_steps(candidates.len());
 
         let (default_folder, config) = (path::child(playbook_folder, "roles"), self.config(playbook_folder));
@@ -204,51 +206,8 @@ impl<'r, 'a> AnsibleRepository<'r, 'a> {
             Some(AnsibleConfig::parse(text.bytes(), folder))
         };
         let read_nearest = || Rc::new(path::upwards(folder).find_map(read).unwrap_or_default());
-        Rc::clone(self.config_cache.borrow_mut().entry(folder.to_owned()).or_insert_with(read_nearest))
+        Rc::clone(self.caches.configs.borrow_mut().entry(folder.to_owned()).or_insert_with(read_nearest))
     }
-
-    /// Returns `true` if a template, a task file or a variables file has `word` other than as a key.
-    pub(super) fn uses_word(&self, word: &str) -> bool {
-        self.used_words.get_or_init(|| self.find_used_words()).contains(word)
-    }
-
-    fn find_used_words(&self) -> HashSet<String> {
-        let is_separator = |c: char| !c.is_alphanumeric() && c != '_';
-        let may_use_variables =
-            |file: &&String| file.contains("templates/") || file.ends_with(".j2") || is_data_file(file);
-
-        let mut used_words = HashSet::default();
-        for text in
-            self.paths.iter().filter(may_use_variables).filter_map(|file| self.reader.content(file).ok())
-        {
-            // A variable is used in a Jinja tag, or in the condition of a task.
-            if !contains_any_word(text.bytes(), &["{{", "{%", "when:", "that:", "until:"]) {
-                continue;
-            }
-
-            let words =
-                kafka_signs::lines(text.bytes()).flat_map(|line| line.text.split_inclusive(is_separator));
-            let without_keys = words.filter(|word| !word.ends_with([':', '=']));
-            used_words.extend(without_keys.map(|word| word.trim_end_matches(is_separator).to_owned()));
-        }
-        used_words
-    }
-}
-
-/// Returns the folders that have a subfolder such as `tasks` or `defaults`, by their names.
-fn role_folders_by_name(paths: &[String]) -> HashMap<String, Vec<String>> {
-    let mut roles: HashMap<String, Vec<String>> = HashMap::default();
-    for folder in paths.iter().flat_map(|file| path::folders_above(file).take(2)) {
-        if !matches!(path::file_name(folder), "tasks" | "defaults" | "meta" | "vars") {
-            continue;
-        }
-        let role = path::parent(folder);
-        let namesakes = roles.entry(path::file_name(role).to_owned()).or_default();
-        if namesakes.last().is_none_or(|last| last != role) {
-            namesakes.push(role.to_owned());
-        }
-    }
-    roles
 }
 
 /// Returns the names of the custom modules and action plugins that mention `ansible_facts`, and so may set any variable.

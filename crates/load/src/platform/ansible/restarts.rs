@@ -3,7 +3,6 @@
 //! A unit or container that an earlier task has set up to start a node counts as Kafka. For any other service, the name decides.
 
 use super::config;
-use super::followed::contains_word;
 use super::run::{PlaybookRun, TaskContext};
 use super::setup::HostSetup;
 use super::task::{AnsibleTask, ModuleKind};
@@ -27,19 +26,43 @@ pub(super) const NEIGHBOUR_WORDS: [&str; 10] = [
 ];
 
 /// Words in the names of unrelated services that often run on the hosts of a cluster.
-const UNRELATED_SERVICE_WORDS: &str =
-    "agent alloy chrony chronyd cron filebeat firewalld haproxy nginx prometheus rsyslog sshd telegraf ufw";
+const UNRELATED_SERVICE_WORDS: &[&str] = &[
+    "agent",
+    "alloy",
+    "chrony",
+    "chronyd",
+    "cron",
+    "filebeat",
+    "firewalld",
+    "haproxy",
+    "nginx",
+    "prometheus",
+    "rsyslog",
+    "sshd",
+    "telegraf",
+    "ufw",
+];
 
 /// The modules that can restart a service or a container.
-const SERVICE_MODULES: &str = "\
-    docker_compose docker_compose_v2 docker_container podman_container service supervisorctl systemd \
-    systemd_service sysvinit";
+const SERVICE_MODULES: &[&str] = &[
+    "docker_compose",
+    "docker_compose_v2",
+    "docker_container",
+    "podman_container",
+    "service",
+    "supervisorctl",
+    "systemd",
+    "systemd_service",
+    "sysvinit",
+];
 
 /// The programs that take a verb such as `restart`, and the names of services.
-const SERVICE_MANAGERS: &str = "docker docker-compose podman podman-compose service supervisorctl systemctl";
+const SERVICE_MANAGERS: &[&str] =
+    &["docker", "docker-compose", "podman", "podman-compose", "service", "supervisorctl", "systemctl"];
 
 /// The arguments with which a service manager stops or restarts a service.
-const RESTART_VERBS: &str = "restart try-restart reload-or-restart stop down --force-recreate";
+const RESTART_VERBS: &[&str] =
+    &["restart", "try-restart", "reload-or-restart", "stop", "down", "--force-recreate"];
 
 /// How likely it is that a task stops or restarts Kafka, from the least to the most likely.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -116,7 +139,7 @@ fn restarting_module(key: &str, _: &JinjaValue) -> Option<RestartingModule> {
     match key.rsplit('.').next()? {
         "command" | "raw" | "script" | "shell" => Some(RestartingModule::Command),
         "reboot" => Some(RestartingModule::Reboot),
-        name => contains_word(SERVICE_MODULES, name).then_some(RestartingModule::Service),
+        name => SERVICE_MODULES.contains(&name).then_some(RestartingModule::Service),
     }
 }
 
@@ -128,22 +151,23 @@ fn script_effect(setup: &HostSetup, script: &Script) -> Option<EffectOnKafka> {
         .max()
 }
 
+/// Returns the effect of running `program` with `words`, or `None` for a service manager that leaves Kafka running.
 fn command_effect(setup: &HostSetup, program: &str, words: &[&str]) -> Option<EffectOnKafka> {
     if program == "reboot" || program.starts_with("kafka-server-stop") {
         return Some(EffectOnKafka::RestartsKafka);
     }
-    if !contains_word(SERVICE_MANAGERS, program) {
+    if !SERVICE_MANAGERS.contains(&program) {
         let mentions = |part: &str| program.contains(part) || words.iter().any(|word| word.contains(part));
         let suggests_restart =
             mentions("kafka") && ["restart", "roll", "stop", "kill"].into_iter().any(mentions);
         return Some(if suggests_restart { EffectOnKafka::MayRestartKafka } else { EffectOnKafka::Unknown });
     }
-    if !words.iter().any(|word| contains_word(RESTART_VERBS, word)) {
+    if !words.iter().any(|word| RESTART_VERBS.contains(word)) {
         return None;
     }
 
     let is_service = |word: &&str| {
-        !contains_word(RESTART_VERBS, word) && path::file_name(word) != program && !word.starts_with('-')
+        !RESTART_VERBS.contains(word) && path::file_name(word) != program && !word.starts_with('-')
     };
     let services = Vec::from_iter(words.iter().copied().filter(is_service));
     // `docker-compose restart` restarts all services of some project.
@@ -162,12 +186,12 @@ fn restart_effect(setup: &HostSetup, name: &str) -> Option<EffectOnKafka> {
 
     let name = name.to_lowercase();
     let words = Vec::from_iter(name.split(|c: char| !c.is_alphabetic()));
-    if words.iter().any(|word| NEIGHBOUR_WORDS.contains(word) || contains_word(UNRELATED_SERVICE_WORDS, word))
-    {
+    if words.iter().any(|word| NEIGHBOUR_WORDS.contains(word) || UNRELATED_SERVICE_WORDS.contains(word)) {
         return None;
     }
-    let is_kafka =
-        name == "confluent-server" || words.iter().any(|word| contains_word("kafka kraft kcontroller", word));
+    // Confluent Platform calls its units `confluent-server` and `confluent-kcontroller`.
+    let is_kafka = name == "confluent-server"
+        || words.iter().any(|word| matches!(*word, "kafka" | "kraft" | "kcontroller"));
     Some(if is_kafka { EffectOnKafka::RestartsKafka } else { EffectOnKafka::Unknown })
 }
 

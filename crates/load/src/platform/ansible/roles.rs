@@ -11,6 +11,7 @@ use kraftlint_reading::jinja::JinjaValue;
 /// The cost of finding a role, in budget steps.
 const STEPS_PER_ROLE: usize = 200;
 
+/// One use of a role, with its variables loaded.
 #[derive(Clone)]
 pub(super) struct AnsibleRole {
     /// The role's folder, or `None` if the role is not in the repository.
@@ -132,6 +133,7 @@ impl<'l, 'r, 'a> RoleReader<'l, 'r, 'a> {
         subfolder: &str,
         entry: &JinjaValue,
     ) -> Vec<VariableLayer> {
+        // The file is unknown if `vars_from` or `defaults_from` is not a literal string.
         let file = entry.get(&format!("{subfolder}_from")).map_or(Some("main"), JinjaValue::as_str);
         match file {
             Some(file) => {

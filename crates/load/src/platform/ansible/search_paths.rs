@@ -17,6 +17,7 @@ impl PlaybookRun<'_, '_, '_> {
     pub(super) fn search_folders(&self, context: &TaskContext, role_subfolder: &str) -> Vec<String> {
         let task_file_folders = || context.task_files.iter().rev().map(|file| path::parent(file));
         let mut folders = Vec::new();
+        // An included task file is first looked for next to the files that include it.
         if role_subfolder == "tasks" {
             folders.extend(task_file_folders().map(str::to_owned));
         }

@@ -120,6 +120,7 @@ impl HostSetup {
     pub(super) fn certainty_of_file(&self, path: &str) -> TaskCertainty {
         match self.files.iter().find(|file| file.path == path) {
             Some(file) => file.certainty,
+            // A link or a copy by a command has no recorded certainty, so the file counts as possible but not as likely.
             None if self.unknown_paths.iter().any(|unknown| unknown == path) => TaskCertainty::OnSomeHosts,
             None => TaskCertainty::Never,
         }

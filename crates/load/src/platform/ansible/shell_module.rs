@@ -11,6 +11,7 @@ use crate::shared::prelude::*;
 use kraftlint_reading::jinja::{JinjaValue, TracedText};
 
 impl PlaybookRun<'_, '_, '_> {
+    /// Records the calls of Kafka's tools in a command, its firewall changes and copies, and the command itself if it may set up a node.
     pub(super) fn run_command(&mut self, round: TaskRound<'_>) {
         let Some(line) = self.command_line(round.task, round.host, round.context) else { return };
         let mentions = |words: &[&str]| contains_any_word(line.as_str().as_bytes(), words);

@@ -1,7 +1,7 @@
 //! The parts of one task: its module, its options, its conditions and its loop.
 
 use super::followed;
-pub(super) use super::followed::AnsibleModule;
+pub(super) use super::followed::{AnsibleModule, FREE_FORM};
 use super::words::{self, LineSyntax};
 use crate::shared::prelude::*;
 use kraftlint_reading::jinja::{JinjaEvaluator, JinjaValue};
@@ -24,6 +24,16 @@ pub(super) enum TaskCertainty {
 }
 
 impl TaskCertainty {
+    /// Returns `true` if the task always runs, or has unknown conditions that do not depend on the name or address of the machine.
+    pub(super) fn is_likely(self) -> bool {
+        matches!(self, TaskCertainty::Perhaps | TaskCertainty::Always)
+    }
+
+    /// Returns `true` if the task may run, and the simulation records what it adds to a host.
+    pub(super) fn is_followed(self) -> bool {
+        !matches!(self, TaskCertainty::Never | TaskCertainty::Unfollowed)
+    }
+
     /// Returns how certain it is that the task does not run.
     pub(super) fn opposite(self) -> TaskCertainty {
         match self {
@@ -52,7 +62,7 @@ pub(super) struct AnsibleTask<'t, M = AnsibleModule> {
     pub(super) module: M,
     /// The key that names the module, such as `ansible.builtin.template`.
     pub(super) module_key: &'t JinjaValue,
-    /// The options as a dictionary. A free-form argument, such as the file in `include_tasks: kafka.yml`, has the key `""`.
+    /// The options as a dictionary. A free-form argument, such as the file in `include_tasks: kafka.yml`, has the key [`FREE_FORM`].
     pub(super) options: JinjaValue,
 }
 
@@ -99,7 +109,7 @@ impl<'t, M: ModuleKind> AnsibleTask<'t, M> {
 
     /// Returns the unevaluated command of a `command` or `shell` task.
     pub(super) fn command(&self) -> Option<&JinjaValue> {
-        self.option(&["", "cmd", "argv"])
+        self.option(&[FREE_FORM, "cmd", "argv"])
     }
 }
 
@@ -132,7 +142,7 @@ fn parse_short_option(module_key: &JinjaValue, word: Slice<'_>) -> Option<(Jinja
 }
 
 fn free_form_option(module_key: &JinjaValue, value: JinjaValue) -> Option<(JinjaValue, JinjaValue)> {
-    Some((JinjaValue::string("", module_key.place()?), value))
+    Some((JinjaValue::string(FREE_FORM, module_key.place()?), value))
 }
 
 fn as_text(value: &JinjaValue) -> Option<Text> {

@@ -37,7 +37,8 @@ impl PlaybookRun<'_, '_, '_> {
     pub(super) fn record_firewall_steps(&mut self, round: TaskRound<'_>, mut steps: Vec<FirewallStep>) {
         for step in &mut steps {
             step.is_conditional |= round.certainty != TaskCertainty::Always;
-            if round.certainty <= TaskCertainty::OnSomeHosts
+            // A task that may be meant for other hosts does not prove that the firewall of this one is on.
+            if !round.certainty.is_likely()
                 && matches!(step.change, FirewallChange::Start | FirewallChange::AssumeRunning)
             {
                 step.change = FirewallChange::MayStart;

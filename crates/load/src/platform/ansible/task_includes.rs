@@ -3,7 +3,7 @@
 use super::repository::prefer_yaml;
 use super::roles::{AnsibleRole, RoleReader};
 use super::run::{PlaybookRun, STEPS_PER_ROUND, STEPS_PER_TASK, TaskContext, TaskHosts, limit_certainty};
-use super::task::{AnsibleModule, AnsibleTask, TaskCertainty};
+use super::task::{AnsibleModule, AnsibleTask, FREE_FORM, TaskCertainty};
 use super::variables::VariableLayer;
 use crate::shared::prelude::*;
 use kraftlint_reading::jinja::JinjaValue;
@@ -61,6 +61,7 @@ impl PlaybookRun<'_, '_, '_> {
         outer: &TaskContext,
     ) -> Vec<IncludeRound> {
         let context = &outer.within(task_yaml);
+        // `run_once` on the include itself means that only the first host includes the tasks.
         let sets_run_once = context.runs_once && !outer.runs_once;
         let hosts = if sets_run_once { hosts.get(..1).unwrap_or_default() } else { hosts };
         if !self.prepay_loop(task_yaml, hosts, context) {
@@ -125,11 +126,12 @@ impl PlaybookRun<'_, '_, '_> {
             Some(self.render_text(host, context, include.option(names)?)?.as_str().to_owned())
         };
         IncludeTarget {
-            name: option(&["", "file", "name", "role"]).unwrap_or_default(),
+            name: option(&[FREE_FORM, "file", "name", "role"]).unwrap_or_default(),
             tasks_from: option(&["tasks_from"]).unwrap_or_else(|| "main".to_owned()),
         }
     }
 
+    /// Simulates the role that `target` names, after giving the play its handlers and, if they are public, its variables.
     fn run_included_role(
         &mut self,
         task_yaml: &JinjaValue,
@@ -182,7 +184,7 @@ impl PlaybookRun<'_, '_, '_> {
         });
     }
 
-    /// Reads the role `name` as an `import_role` or `include_role` task uses it.
+    /// Reads the role `name` as an `import_role` or `include_role` task uses it. If the role is missing, the play sees its variables.
     pub(super) fn read_included_role(
         &mut self,
         task_yaml: &JinjaValue,

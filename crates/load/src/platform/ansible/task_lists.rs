@@ -33,6 +33,7 @@ impl PlaybookRun<'_, '_, '_> {
         let outer_exits = std::mem::take(&mut self.progress.role_exits);
         let tasks_folder = path::child(folder, "tasks");
         if tasks_from.contains(HOLE) {
+            // With `tasks_from: "{{ step }}"`, any matching file may run. The added hole stands for its extension.
             for file in self.repository.find_files(&[tasks_folder], &format!("{tasks_from}{HOLE}")) {
                 let hosts = limit_certainty(TaskCertainty::Unfollowed, &hosts);
                 self.read_as_guess_if(true, |run| run.run_task_file(&file, &hosts, context.clone()));
@@ -44,6 +45,7 @@ impl PlaybookRun<'_, '_, '_> {
         self.forget_variables_since_exits(exits);
     }
 
+    /// Simulates the tasks in `file`. A file that includes itself is followed only once more.
     pub(super) fn run_task_file(&mut self, file: &str, hosts: &TaskHosts, mut context: TaskContext) {
         if !self.spend(STEPS_PER_INCLUDE) {
             return;
@@ -74,6 +76,7 @@ impl PlaybookRun<'_, '_, '_> {
         }
     }
 
+    /// Simulates a block, an import, a `meta` task, an include or a module, unless its tags skip it.
     fn run_task(&mut self, task_yaml: &JinjaValue, hosts: &TaskHosts, outer: &TaskContext) {
         let mut context = outer.within(task_yaml);
         if task_yaml.get("block").is_some() {

@@ -22,6 +22,7 @@ struct Payload {
 }
 
 impl PlaybookRun<'_, '_, '_> {
+    /// Records the file that a `template` or `copy` task writes if it concerns Kafka, and any change to the files of a firewall.
     pub(super) fn run_template_or_copy(&mut self, mut round: TaskRound<'_>) {
         let Some(destination) = self.render_option(round, &["dest"]) else { return };
         let mut path = destination.as_str().to_owned();
@@ -36,10 +37,10 @@ impl PlaybookRun<'_, '_, '_> {
         if round.certainty == TaskCertainty::Never {
             return;
         }
-        // With `remote_src`, the source is on the host. A handler, or a play for unknown hosts, may or may not write the file.
-        if round.certainty == TaskCertainty::Unfollowed
-            || self.bool_option(round, "remote_src", false) != Some(false)
-        {
+        // A handler, or a play for unknown hosts, may or may not write the file.
+        let is_unfollowed = round.certainty == TaskCertainty::Unfollowed;
+        // With `remote_src`, the source is on the host.
+        if is_unfollowed || self.may_be_enabled(round, "remote_src") {
             return self.record_unknown_file(round, &path);
         }
 
@@ -68,9 +69,15 @@ impl PlaybookRun<'_, '_, '_> {
         self.render_option(round, &[name]).map_or(Some(default), |word| word.known().map(config::is_truthy))
     }
 
+    /// Returns `true` if the option `name`, which is off by default, is on or has an unknown value.
+    fn may_be_enabled(&self, round: TaskRound<'_>, name: &str) -> bool {
+        self.bool_option(round, name, false) != Some(false)
+    }
+
     /// Evaluates the option `content`, unless the text has nothing to do with Kafka.
     fn render_content(&self, round: TaskRound<'_>, content: &JinjaValue, path: &str) -> Option<Payload> {
         let source_text = content.raw_text().as_bytes();
+        // Inline content has no source file, so its destination is the only name to judge by.
         if !may_be_for_node(path, path, source_text) && !is_for_client_or_tool(source_text) {
             return None;
         }
@@ -121,8 +128,8 @@ impl PlaybookRun<'_, '_, '_> {
 
     /// Returns what the task makes of the `text` of its source file, or `None` if that is unknown.
     fn render_source_text(&self, round: TaskRound<'_>, text: &Text) -> Option<RenderedTemplate> {
-        let depends_on_lstrip_blocks = self.bool_option(round, "lstrip_blocks", false) != Some(false)
-            && has_indented_statement(text.as_str());
+        let depends_on_lstrip_blocks =
+            self.may_be_enabled(round, "lstrip_blocks") && has_indented_statement(text.as_str());
         let is_supported =
             !depends_on_lstrip_blocks && round.task.module.supports_options(&round.task.options);
 
@@ -135,10 +142,11 @@ impl PlaybookRun<'_, '_, '_> {
         if is_supported { contents } else { None }
     }
 
+    /// Records in the sources that `file` is a template, with the options of the task that affect its whitespace and comments.
     fn mark_as_template(&mut self, round: TaskRound<'_>, file: FileId) {
         let options = TemplateOptions {
             keeps_line_ends: self.bool_option(round, "trim_blocks", true) != Some(true),
-            strips_indents: self.bool_option(round, "lstrip_blocks", false) != Some(false),
+            strips_indents: self.may_be_enabled(round, "lstrip_blocks"),
             has_custom_comment_delimiters: round
                 .task
                 .option(&["comment_start_string", "comment_end_string"])

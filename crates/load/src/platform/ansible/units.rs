@@ -89,13 +89,12 @@ fn may_connect(link: &str, first: &str, second: &str) -> bool {
         || path::is_below(first, &link) != path::is_below(second, &link)
 }
 
-/// Adds `file` to the sources and returns its text, if it is a JAAS file for a server that no task edits.
+/// Adds `file` to the sources and returns its text, if it is a JAAS file for a server that is likely written and never edited.
 pub(super) fn add_jaas_file(reader: &mut Reader<'_>, setup: &HostSetup, file: &WrittenFile) -> Option<Text> {
     let text = &file.contents.as_ref()?.text;
-    if !text.as_str().contains("KafkaServer")
-        || setup.edits_path_containing(path::file_name(&file.path))
-        || file.certainty <= TaskCertainty::OnSomeHosts
-    {
+    let is_for_server = text.as_str().contains("KafkaServer");
+    let is_edited = || setup.edits_path_containing(path::file_name(&file.path));
+    if !is_for_server || is_edited() || !file.certainty.is_likely() {
         return None;
     }
     Some(add_rendered_file(reader, text))

@@ -1,4 +1,4 @@
-//! Makes up an inventory, and if needed a playbook, for plays and roles whose hosts no inventory lists.
+//! Makes up an inventory, and if needed a playbook, for plays and roles whose hosts no inventory lists, and selects the nodes to keep.
 //!
 //! One made-up host represents all hosts of a play. Its name, its node id and its peers are unknown, so its nodes only have what
 //! is the same on every host, such as the ports.
@@ -6,7 +6,7 @@
 use super::beside::PlaybookResult;
 use super::inventory::{Inventory, LikelyHosts, MissingInventory};
 use super::likely_hosts::{self, NODE_ID_KEYS};
-use super::repository::{AnsibleRepository, PlaybookGoal};
+use super::repository::AnsibleRepository;
 use super::setup::HostSetup;
 use crate::platform::machines::TemplatedMachines;
 use crate::shared::prelude::*;
@@ -33,7 +33,7 @@ pub(super) fn add_role_playbook(
     task_file: &str,
 ) -> Option<String> {
     let role = role_folder(task_file)?;
-    if !repository.role_may_set_up(PlaybookGoal::Server, role, path::parent(role), 0) {
+    if !repository.role_may_set_up_server(role, path::parent(role)) {
         return None;
     }
     // The playbook is attributed to the first key of the role's first task.
@@ -44,6 +44,7 @@ pub(super) fn add_role_playbook(
     let string = |text: &str| JinjaValue::string(text, place);
     let roles = JinjaValue::list([string(path::file_name(role))]);
     let play = JinjaValue::map([(string("hosts"), string("all")), (string("roles"), roles)]);
+    // No file has this path. It only places the playbook in the folder of the role.
     let playbook = path::child(role, "(playbook)");
     repository.generated_playbooks.insert(playbook.clone(), JinjaValue::list([play]));
     Some(playbook)
@@ -132,18 +133,18 @@ pub(super) fn retain_nodes_behind_barriers(results: &mut [PlaybookResult]) {
         results.iter_mut().flat_map(|result| result.machines_by_host.iter_mut().zip(&result.setups))
     {
         let has_only_containers = machines.nodes.is_empty();
-        let has_barrier = has_firewall
-            || (has_only_containers
-                && !setup
-                    .container_and_edit_tasks
-                    .iter()
-                    .any(|(_, options)| publishes_all_listeners(options)));
+        let has_barrier = has_firewall || (has_only_containers && !has_fully_published_container(setup));
         // With several possible controllers on one host, the whole quorum is probably there.
         let has_whole_quorum = machines.server_roles().filter(|roles| *roles != "broker").count() > 1;
         if !has_barrier || has_whole_quorum || !is_for_several_hosts(setup) {
             *machines = TemplatedMachines::default();
         }
     }
+}
+
+/// Returns `true` if a task of `setup` starts a container that publishes the ports of all its listeners.
+fn has_fully_published_container(setup: &HostSetup) -> bool {
+    setup.container_and_edit_tasks.iter().any(|(_, options)| publishes_all_listeners(options))
 }
 
 /// Returns `true` if the `options` of a container task set listeners, and publish the port of each under the same number.

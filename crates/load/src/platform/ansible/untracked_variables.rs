@@ -16,14 +16,15 @@ impl AnsibleRepository<'_, '_> {
         tracked: &[VariableLayer],
     ) -> Vec<VariableLayer> {
         let folder = path::parent(stem);
-        if !self.ignore_pattern_cache.contains_key(folder) {
-            self.ignore_pattern_cache.insert(folder.to_owned(), self.find_ignore_patterns(folder));
+        if !self.caches.ignore_patterns.contains_key(folder) {
+            self.caches.ignore_patterns.insert(folder.to_owned(), self.find_ignore_patterns(folder));
         }
-        let Some(patterns) = self.ignore_pattern_cache.get(folder).filter(|patterns| !patterns.is_empty())
+        let Some(patterns) = self.caches.ignore_patterns.get(folder).filter(|patterns| !patterns.is_empty())
         else {
             return Vec::new();
         };
 
+        // Guess the names of the missing files, and then keep those that git really ignores.
         let mut names = Vec::new();
         if tracked.is_empty() {
             names.extend(YAML_EXTENSIONS.map(|extension| [stem, extension].concat()));
@@ -47,6 +48,7 @@ impl AnsibleRepository<'_, '_> {
         let mut patterns = Vec::new();
         for ancestor in path::upwards(folder) {
             let Ok(text) = self.reader.content(&path::child(ancestor, ".gitignore")) else { continue };
+            // Further up, only lines such as `group_vars/all.yml` or `vault.yml` are considered.
             let may_apply = |line: &&str| {
                 ancestor == folder || line.contains(path::file_name(folder)) || data::is_secrets_file(line)
             };

@@ -95,6 +95,7 @@ impl VisibleVariables<'_> {
             {
                 StandIn::new(StandInKind::Given, text.place()).to_value(text.place())
             }
+            // A default such as `changeme` is probably replaced by a source that cannot be read.
             _ if is_placeholder(&value) && !is_fact() && layers.may_replace_placeholder(name) => {
                 JinjaValue::Unknown
             }

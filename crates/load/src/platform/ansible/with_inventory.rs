@@ -37,7 +37,8 @@ pub(super) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
             .retain(|file| repository.reader.mentions(file.anchor.file, &[confluent::CONTROLLER_GROUP]));
     }
     node_playbooks.retain(|playbook| !confluent::is_collection_playbook(repository, playbook));
-    if inventory_files.is_empty() && (host_vars.is_empty() || node_playbooks.is_empty()) {
+    let can_guess_inventory = !host_vars.is_empty() && !node_playbooks.is_empty();
+    if inventory_files.is_empty() && !can_guess_inventory {
         return results;
     }
 

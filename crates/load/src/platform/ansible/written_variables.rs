@@ -18,6 +18,7 @@ impl PlaybookRun<'_, '_, '_> {
         let uncertain_group_variables = self.uncertain_group_variables(&folders);
 
         let inventory = &self.state.inventory;
+        // A plugin in `vars_plugins` may set any variable.
         let has_plugins =
             self.repository.files_below(&path::child(&self.playbook_folder, "vars_plugins")).next().is_some();
         let has_unknown_source = inventory.is_dynamic || self.config.has_unsupported_setting || has_plugins;
@@ -141,6 +142,7 @@ fn add_group_layers(
     for group in [ALL_GROUP].iter().chain(groups) {
         layers.extend(variables.get(*group).map(|group| group.inline.clone()));
     }
+    // The files for `all` in every folder have a lower precedence than those for any other group.
     for groups in [&[ALL_GROUP], groups] {
         for folder in 0..folder_count {
             let in_folder = groups.iter().filter_map(|group| variables.get(*group)?.by_folder.get(folder));

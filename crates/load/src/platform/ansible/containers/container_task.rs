@@ -18,23 +18,20 @@ pub(super) fn to_docker_run(options: ModuleOptions<'_>) -> Option<DockerRun> {
     // An `env` that is a single expression, as in `env: "{{ kafka_env }}"`, is treated like an env file that cannot be read.
     let env_expression = options.get(&["env"]).and_then(|node| options.tree.text(node));
     let network = only_network(options);
+    let mut volumes = options.list(&["volumes", "volume"]);
+    // The long form in `mounts` is not read, so it counts as one unknown volume.
+    volumes.extend(options.hole(&["mounts", "mount"]));
+
     Some(DockerRun {
         name: options.text(&["name"]).filter(|name| name.known_str().is_some()),
         image: Some(options.text(&["image"])?),
-        network: network
-            .and_then(|network| network.text(&["name"]))
-            .or_else(|| options.hole(&["networks", "pod", "ip"]))
-            .or_else(|| options.text(&["network_mode", "network", "net"])),
+        network: network_name(options, network),
         aliases: network.map(|network| network.list(&["aliases"])).unwrap_or_default(),
         hostname: options.text(&["hostname"]),
         env: options.pairs("env").into_iter().map(|(name, value)| assignment(name, &value)).collect(),
         env_files: options.list(&["env_file"]).into_iter().chain(env_expression).collect(),
         publishes: options.list(&["ports", "published_ports", "publish"]),
-        volumes: options
-            .list(&["volumes", "volume"])
-            .into_iter()
-            .chain(options.hole(&["mounts", "mount"]))
-            .collect(),
+        volumes,
         mounts: Vec::new(),
         health_command: None,
         switches: ContainerSwitches::default(),
@@ -49,6 +46,14 @@ pub(super) fn to_docker_run(options: ModuleOptions<'_>) -> Option<DockerRun> {
         has_unknown_argument: options.get(&["entrypoint", "command"]).is_some(),
         span: options.tree.span(options.node),
     })
+}
+
+/// Returns the name of `only_network`. Otherwise returns a hole if `networks`, `pod` or `ip` is set, or else the network mode.
+fn network_name(options: ModuleOptions<'_>, only_network: Option<ModuleOptions<'_>>) -> Option<Text> {
+    only_network
+        .and_then(|network| network.text(&["name"]))
+        .or_else(|| options.hole(&["networks", "pod", "ip"]))
+        .or_else(|| options.text(&["network_mode", "network", "net"]))
 }
 
 /// Returns the entry of `networks`, if there is exactly one and it has no static address.

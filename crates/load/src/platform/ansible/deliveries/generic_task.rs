@@ -2,7 +2,7 @@
 
 use crate::platform::ansible::followed;
 use crate::platform::ansible::marks::scalars_with_paths;
-use crate::platform::ansible::task::{self, AnsibleModule, AnsibleTask};
+use crate::platform::ansible::task::{self, AnsibleModule, AnsibleTask, FREE_FORM};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::harm;
 use kraftlint_model::diff::subject::{InputSubject, TaskEffect};
@@ -60,8 +60,7 @@ impl<'t> GenericModuleTask<'t> {
 
     /// Returns `true` for a `command` or `shell` task that does not change the host.
     pub(super) fn is_read_only_command(&self) -> bool {
-        // The free-form argument, as in `shell: cat file`, has the key `""`.
-        let line = self.options.get("").or(self.options.get("cmd")).unwrap_or(self.options);
+        let line = self.options.get(FREE_FORM).or(self.options.get("cmd")).unwrap_or(self.options);
         if !matches!(self.module, "command" | "shell") || line.raw_text().is_empty() {
             return false;
         }

@@ -4,7 +4,6 @@ mod generic_task;
 mod items;
 
 use super::handlers::TaskPayload;
-use super::repository::PlaybookGoal;
 use super::restarts::NEIGHBOUR_WORDS;
 use super::run::{PlaybookRun, TaskContext, TaskHosts};
 use super::task::{AnsibleModule, AnsibleTask, TaskCertainty};
@@ -112,7 +111,7 @@ impl PlaybookRun<'_, '_, '_> {
         let may_affect_node = is_for_kafka
             || role.is_empty()
             || words.mention_any(&TLS_WORDS)
-            || self.repository.role_may_set_up(PlaybookGoal::Server, role, &self.playbook_folder, 0);
+            || self.repository.role_may_set_up_server(role, &self.playbook_folder);
         let is_relevant = may_affect_node || !context.notifies.is_empty();
         if !is_relevant || !self.prepay_loop(written, hosts, context) {
             return;

@@ -52,20 +52,21 @@ pub(super) fn mistakes_in_yaml_file(
     repository: &mut AnsibleRepository<'_, '_>,
     file: FileId,
 ) -> Vec<TemplateMistake> {
-    if let Some(cached) = repository.mistake_cache.get(&file) {
+    if let Some(cached) = repository.caches.mistakes.get(&file) {
         return cached.clone();
     }
 
     let mut mistakes = yaml_syntax_mistakes(repository.reader, file);
     let name = repository.reader.sources.name(file).to_owned();
     keywords::check_plays_or_tasks(&repository.read_yaml(&name), &mut mistakes);
-    repository.mistake_cache.insert(file, mistakes.clone());
+    repository.caches.mistakes.insert(file, mistakes.clone());
     mistakes
 }
 
 /// Returns the mistake in the encoding of an INI inventory, or else the mistakes in its lines.
 fn ini_file_mistakes(sources: &Sources, file: FileId) -> Vec<TemplateMistake> {
     let source = sources.file(file);
+    // Without a byte order mark, UTF-16 is only a guess, and nothing is reported.
     if source.content().looks_like_unmarked_utf16() {
         return Vec::new();
     }

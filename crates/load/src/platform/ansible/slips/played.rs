@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use super::{files, variables};
-use crate::platform::ansible::repository::PlaybookGoal;
 use crate::platform::ansible::run::PlaybookRun;
 use crate::platform::ansible::setup::HostSetup;
 use crate::shared::prelude::*;
@@ -87,7 +86,7 @@ fn may_affect_nodes(run: &mut PlaybookRun<'_, '_, '_>, file: FileId, kafka_names
                 return kafka_names.contains(name) || kafka_names.contains(stem);
             }
             "roles" => {
-                return run.repository.role_may_set_up(PlaybookGoal::Server, entry, &run.playbook_folder, 0);
+                return run.repository.role_may_set_up_server(entry, &run.playbook_folder);
             }
             _ => {}
         }
