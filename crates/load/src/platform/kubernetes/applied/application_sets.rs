@@ -10,7 +10,8 @@ const MAX_APPLICATIONS: usize = 1000;
 
 /// Returns the parameters of each Application that the ApplicationSet `set` in `file` generates.
 ///
-/// An unsupported generator, or a set that is too large, yields one Application without parameters.
+/// Each unsupported generator yields one Application without parameters, and so does a whole set that is too large.
+/// The template tags in its path then stay unfilled, which marks that path as unknown.
 pub(super) fn generate_parameters(
     paths: &YamlPaths<'_>,
     file: &str,
@@ -48,6 +49,7 @@ impl ApplicationParameters {
         )
     }
 
+    /// Returns the parameters that the `git.directories` generator derives from one selected folder.
     fn from_folder(folder: &str) -> ApplicationParameters {
         let name = path::file_name(folder);
         let normalised =
@@ -104,6 +106,7 @@ fn folders_matching(paths: &YamlPaths<'_>, file: &str, pattern: &str) -> Option<
     for yaml_file in paths.files_below(&resolved_prefix) {
         let below_prefix = yaml_file.get(resolved_prefix.len()..)?.trim_start_matches('/');
         let from_root = path::join(literal_prefix, below_prefix);
+        // With the pattern `apps/*`, the file `apps/kafka/base/pod.yaml` stands for the folder `apps/kafka`.
         let folder = Vec::from_iter(path::parent(&from_root).split('/').take(pattern_depth)).join("/");
         if !folder.is_empty() && glob.matches(&folder) {
             folders.push(folder);

@@ -1,4 +1,4 @@
-//! Finds the paths that Flux resources, Argo CD resources and `kubectl` commands apply.
+//! Finds the paths that Flux resources, Argo CD resources, `kubectl` commands and manually applied kustomizations apply.
 
 use super::super::argo;
 use super::super::commands::DeployToolCall;
@@ -25,8 +25,11 @@ pub(super) struct AppliedPath {
     pub(super) default_namespace: Option<Text>,
     /// Additional Kustomize components, relative to the applied path.
     pub(super) components: Vec<Text>,
+    /// Whether only the files directly in the folder are applied, as by `kubectl apply -f` without `-R`.
     skips_subfolders: bool,
+    /// Argo CD's `directory.include`. If it is empty, all files are included.
     include: Vec<Glob>,
+    /// Argo CD's `directory.exclude`, which takes precedence over `include`.
     exclude: Vec<Glob>,
 }
 
@@ -76,13 +79,14 @@ fn from_flux_resource(file: &str, object: &KubernetesObject) -> Option<AppliedPa
         return None;
     }
 
-    let prunes = is_release || (spec.is_true("prune") && spec.str("deletionPolicy") != "Orphan");
+    // Deleting a HelmRelease uninstalls its chart, whereas a Kustomization must opt in. A suspended resource deletes nothing.
+    let has_pruning_enabled = is_release || (spec.is_true("prune") && spec.str("deletionPolicy") != "Orphan");
     let applier = ManifestApplier {
         title: format!("the {} {} in {file}", object.kind, object.name()),
         file: file.to_owned(),
         path: written_path.to_owned(),
         deployer: Some(Deployer::Flux),
-        prunes: prunes && !spec.is_true("suspend"),
+        prunes: has_pruning_enabled && !spec.is_true("suspend"),
         ..ManifestApplier::default()
     };
     // `targetNamespace` overrides every object's namespace in a Kustomization, but is only the default in a HelmRelease.
@@ -99,6 +103,7 @@ fn from_application_set(paths: &YamlPaths<'_>, file: &str, set: &YamlValue) -> V
     for parameters in application_sets::generate_parameters(paths, file, set) {
         applied_paths.extend(from_application(file, set.lookup("spec.template"), &parameters));
     }
+    // The set adds the finalizer that deletes an Application's objects, unless its policy preserves them.
     for applied_path in &mut applied_paths {
         applied_path.applier.prunes = !set.is_true("spec.syncPolicy.preserveResourcesOnDeletion");
     }
@@ -119,6 +124,7 @@ fn from_application(
 
     let mut applied_paths = Vec::new();
     for source in argo::sources(application) {
+        // A source with `chart` comes from a Helm repository, and one without `path` may only supply values files.
         if !source.has("path") || source.has("chart") {
             continue;
         }
@@ -128,12 +134,14 @@ fn from_application(
             Some(release) => parameters.fill(release.as_str()),
             None => name.clone(),
         };
+        // A path such as `.` exists in every repository, so it does not show that these files are pruned.
+        let is_repository_root = path::normalise(&written_path).is_empty();
         let applier = ManifestApplier {
             title: format!("the Application {name} in {file}"),
             file: file.to_owned(),
             deployer: Some(Deployer::Argo),
             release: is_literal(&release).then_some(release),
-            prunes: has_finalizer && !path::normalise(&written_path).is_empty(),
+            prunes: has_finalizer && !is_repository_root,
             path: written_path,
             object: None,
         };
@@ -165,6 +173,7 @@ pub(super) fn from_commands(reader: &Reader<'_>, candidate: &Candidate, file: Fi
     commands.flat_map(|command| from_kubectl(&candidate.path, command)).collect()
 }
 
+/// Returns the paths after `-f` and `-k`, if `command` is `kubectl apply` or `kubectl create`.
 fn from_kubectl(file: &str, command: &Command) -> Vec<AppliedPath> {
     let Some(call @ DeployToolCall { verb: "apply" | "create", .. }) = DeployToolCall::parse_kubectl(command)
     else {

@@ -71,7 +71,9 @@ impl<'c> Comparison<'c> {
         Comparison { reader, before, after, newly_applied, kafka_appliers, dropped_files, assumptions }
     }
 
-    /// Marks `file` as dropped, or adds an assumption, if its appliers have changed.
+    /// Marks `file` as dropped if it gains no applier, and loses one that means to delete its objects.
+    ///
+    /// If the file affects Kafka, adds an assumption where an existing applier is the first to apply it, or may apply a replacement.
     fn check_file(&mut self, file: &'c str) {
         let Some(old_appliers) = self.before.files.get(file) else { return };
         let Some(new_appliers) = self.after.files.get(file) else { return };
@@ -91,9 +93,9 @@ impl<'c> Comparison<'c> {
         }
 
         for lost in difference(old_appliers, &active_appliers) {
-            if !self.implies_deletion(lost)
-                || active_appliers.iter().any(|remaining| self.keeps_deployed(remaining, lost))
-            {
+            let stays_deployed = !self.implies_deletion(lost)
+                || active_appliers.iter().any(|remaining| self.keeps_deployed(remaining, lost));
+            if stays_deployed {
                 continue;
             }
             if !self.may_apply_replacement(lost, file) {
@@ -107,17 +109,24 @@ impl<'c> Comparison<'c> {
         }
     }
 
-    /// Returns `false` if the applier's own file is dropped, or if it is a kustomization that has only just become outermost because
-    /// nothing includes or deploys it any more.
+    /// Returns `true` unless the applier is an orphaned kustomization, or its own file is dropped.
     fn is_active(&self, applier: &ManifestApplier) -> bool {
-        let old_appliers = self.before.files.get(&applier.file).map_or(&[][..], Vec::as_slice);
-        let is_orphaned = is_kustomization(applier)
-            && !old_appliers.is_empty()
-            && old_appliers.iter().all(|old| old.deployer.is_some() || old.path != applier.path);
-        !is_orphaned && !self.dropped_files.contains(applier.file.as_str())
+        !self.is_orphaned_kustomization(applier) && !self.dropped_files.contains(applier.file.as_str())
     }
 
-    /// Returns `true` if the objects that `applier` stops applying are meant to be deleted. That is never so for a script.
+    /// Returns `true` for a kustomization that was applied before the change, but only by deployers or through other paths.
+    ///
+    /// It has become an applier because nothing includes or deploys it any more, not because somebody now applies it by hand.
+    fn is_orphaned_kustomization(&self, applier: &ManifestApplier) -> bool {
+        let old_appliers = self.before.files.get(&applier.file).map_or(&[][..], Vec::as_slice);
+        let applies_directly =
+            |old: &Arc<ManifestApplier>| old.deployer.is_none() && old.path == applier.path;
+        is_kustomization(applier) && !old_appliers.is_empty() && !old_appliers.iter().any(applies_directly)
+    }
+
+    /// Returns `true` if the objects that `applier` stops applying are meant to be deleted.
+    ///
+    /// They are if the applier prunes, or if it is a GitOps resource or a kustomization that still exists. A script never deletes them.
     fn implies_deletion(&self, applier: &ManifestApplier) -> bool {
         let still_exists =
             has_applier(self.after, applier) && !self.dropped_files.contains(applier.file.as_str());
@@ -143,14 +152,16 @@ impl<'c> Comparison<'c> {
     /// Returns `true` if something else may be applied in place of `file`: a new reference of `applier` that could not be followed,
     /// another file with the same base name, or the unknown path of a new deployer.
     fn may_apply_replacement(&self, applier: &ManifestApplier, file: &str) -> bool {
-        let unfollowed = self
-            .after
-            .unfollowed_references
-            .get(&applier.title)
-            .zip(self.before.unfollowed_references.get(&applier.title));
-        unfollowed.is_some_and(|(new, old)| !new.is_subset(old))
+        self.has_new_unfollowed_reference(applier)
             || self.newly_applied.contains(&(applier.title.as_str(), path::file_name(file)))
             || adds_deployer_with_unknown_path(self.before, self.after)
+    }
+
+    /// Returns `true` if `applier` exists in both revisions, and the change gives it a reference that could not be followed.
+    fn has_new_unfollowed_reference(&self, applier: &ManifestApplier) -> bool {
+        let Some(new) = self.after.unfollowed_references.get(&applier.title) else { return false };
+        let Some(old) = self.before.unfollowed_references.get(&applier.title) else { return false };
+        !new.is_subset(old)
     }
 }
 

@@ -1,7 +1,8 @@
 //! Works out which commands, GitOps resources and kustomizations apply which manifests.
 //!
 //! `applied_paths` finds the paths that they name, `routes` follows those through the kustomizations, and `targets` gives each object
-//! its namespaces. `dropped`, `releases` and `unread_charts` compare with the earlier revision.
+//! its namespaces. `dropped`, `releases` and `unread_charts` compare with the earlier revision. `secrets` records what creates
+//! and uses Secrets, and `without_kustomize` looks for other ways to apply a manifest that no kustomization lists.
 
 mod application_sets;
 mod applied_paths;

@@ -15,7 +15,7 @@ impl<'p> YamlPaths<'p> {
         YamlPaths { sorted: distinct(yaml.map(|(candidate, _)| candidate.path.clone())), root }
     }
 
-    pub(super) fn all(&self) -> &[String] {
+    pub(super) fn all_files(&self) -> &[String] {
         &self.sorted
     }
 

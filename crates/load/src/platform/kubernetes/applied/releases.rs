@@ -120,8 +120,9 @@ impl ReleaseNameResolver<'_> {
             return new_stated.cloned();
         }
 
-        let hides_change = old_stated != new_stated
-            && (are_both_stated || part.get(&new_release.rendered_with) != old_rendered);
+        // The earlier value is reused from here on. That matters if both revisions state a value, or if it replaces the release's own.
+        let replaces_own_value = part.get(&new_release.rendered_with) != old_rendered;
+        let hides_change = old_stated != new_stated && (are_both_stated || replaces_own_value);
         if hides_change {
             let label = part.label();
             self.applied.assumptions.insert(format!(

@@ -39,7 +39,7 @@ pub(crate) fn find_routes(
         }
     }
 
-    for file in search.paths.all() {
+    for file in search.paths.all_files() {
         let appliers = search.routes.for_file(file).iter().map(|route| Arc::clone(&route.applier));
         search.applied.files.insert(file.clone(), appliers.collect());
     }
@@ -85,6 +85,7 @@ struct RouteSearch<'s> {
 }
 
 impl<'s> RouteSearch<'s> {
+    /// Indexes the kustomizations, and records in `applied` that a GitOps resource with a syntax error has an unknown path.
     fn new(
         reader: &'s Reader<'_>,
         candidates: &[(Candidate, FileId)],
@@ -119,10 +120,13 @@ impl<'s> RouteSearch<'s> {
     }
 
     /// Follows the paths that `object` applies, if it is a Flux or Argo CD resource.
+    ///
+    /// Records its file in `deployers_with_unknown_paths` if a path has a variable, or if Flux would not recognise the resource.
     fn follow_deployer(&mut self, object: &KubernetesObject) {
         let file = self.sources.name(object.file());
         // With a wrong `apiVersion`, Flux neither applies nor prunes anything, so no file may be treated as dropped.
-        if object.is_kind("Kustomization") && object.root.has("spec.path") && object.deployer().is_none() {
+        let looks_like_flux_kustomization = object.is_kind("Kustomization") && object.root.has("spec.path");
+        if looks_like_flux_kustomization && object.deployer().is_none() {
             self.applied.deployers_with_unknown_paths.insert(file.to_owned());
         }
 

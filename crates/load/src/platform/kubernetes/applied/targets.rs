@@ -32,6 +32,7 @@ pub(crate) fn record_placements(
     }
 }
 
+/// Records the file of `object` and where each of the `routes` applies it, if it is a workload or an operator resource.
 fn record_placement(
     sources: &Sources,
     folder: &str,
@@ -74,12 +75,15 @@ fn routes_of_generated(
                 deployer: installer.deployer.or(outer.applier.deployer),
                 ..ManifestApplier::clone(&outer.applier)
             };
-            let namespaces =
-                [&outer.forced_namespace, &direct_route.default_namespace, &outer.default_namespace];
+            let namespace = outer
+                .forced_namespace
+                .as_ref()
+                .or(direct_route.default_namespace.as_ref())
+                .or(outer.default_namespace.as_ref());
             generated_routes.push(ApplyRoute {
                 applier: Arc::new(applier),
                 forced_namespace: outer.forced_namespace.clone(),
-                default_namespace: namespaces.into_iter().find_map(Option::clone),
+                default_namespace: namespace.cloned(),
             });
         }
     }

@@ -7,6 +7,8 @@ use kraftlint_model::kubernetes::applied::{AppliedManifests, ReleaseName};
 use kraftlint_reading::source::role_of;
 
 /// Records the release and the values files of each of the `installs`, and an assumption if a release of the earlier revision is gone.
+///
+/// Only installations of a Kafka chart in the repository are recorded, and only the values files outside the folder of that chart.
 pub(crate) fn record_releases(
     reader: &Reader<'_>,
     charts: &ChartFolders,

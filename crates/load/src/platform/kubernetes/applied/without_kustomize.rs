@@ -73,11 +73,13 @@ impl NamedPaths {
         paths
     }
 
+    /// Adds each word in `line` that is the name of a YAML file to `base_names`.
     fn add_yaml_names(&mut self, line: &str) {
         let words = line.split(|c: char| !c.is_alphanumeric() && !matches!(c, '.' | '-' | '_'));
         self.base_names.extend(words.filter(|word| by_name::is_yaml(word)).map(str::to_owned));
     }
 
+    /// Adds the local paths that `command` applies with `-f`, and sets `has_unknown_path` if one of them may stand for any file.
     fn add_kubectl_paths(&mut self, command: &Text) {
         let script = script::parse_words(command.slice());
         let calls = script.commands.iter().filter_map(DeployToolCall::parse_kubectl);
@@ -86,12 +88,16 @@ impl NamedPaths {
                 call.option_values(&["-f", "--filename"]).filter(|path| !path.as_str().contains("://"))
             {
                 let base_name = path::file_name(local_path.as_str().trim_end_matches('/'));
-                self.has_unknown_path |=
-                    !is_literal(base_name) || base_name.contains(['*', '{']) || base_name.ends_with('.');
+                self.has_unknown_path |= may_stand_for_any_file(base_name);
                 self.base_names.insert(base_name.to_owned());
             }
         }
     }
+}
+
+/// Returns `true` for a variable, for a pattern such as `*.yaml` or `{a,b}.yaml`, and for the folders `.` and `..`.
+fn may_stand_for_any_file(base_name: &str) -> bool {
+    !is_literal(base_name) || base_name.contains(['*', '{']) || base_name.ends_with('.')
 }
 
 /// Returns `true` for a guide, a script, a provisioning file, or any YAML file other than a kustomization.

@@ -1,4 +1,4 @@
-//! Recognises values for Bitnami's chart by their keys, and infers the chart version from those keys.
+//! Recognises values for Bitnami's chart by their keys.
 //!
 //! This is needed if no file installs the values, so that they are presumably installed by hand, or if the chart is not identified.
 
@@ -6,9 +6,8 @@ use super::super::installs::{ChartInstall, InstalledChart};
 use crate::shared::prelude::*;
 use crate::shared::search::kafka_signs;
 use crate::shared::yaml::value::YamlValue;
-use kraftlint_knowledge::bitnami_chart::{self, ChartVersion, KeyReplacement};
+use kraftlint_knowledge::bitnami_chart;
 use kraftlint_knowledge::helm::is_typo;
-use kraftlint_model::ChartValue;
 
 /// A file is only parsed if it contains one of these words.
 const MARKER_WORDS: [&str; 8] = [
@@ -124,20 +123,4 @@ fn has_only_chart_keys(section: &YamlValue, section_path: &str) -> bool {
 fn may_only_override_base_values(reader: &Reader<'_>, name: &str) -> bool {
     let base = path::child(path::parent(name), "values.yaml");
     base != name && reader.sources.find(&base).is_some_and(|file| reader.mentions(file, &MARKER_WORDS))
-}
-
-/// Keeps only the `versions` that ignore the fewest of `values`, not counting keys that have no replacement.
-///
-/// Does nothing if a version before 24 is possible, because such values may be for a version that is too old to be known.
-pub(super) fn retain_best_matching_versions(versions: &mut Vec<ChartVersion>, values: &[ChartValue]) {
-    if versions.iter().any(|version| *version < ChartVersion::WITH_ROLES) {
-        return;
-    }
-
-    let count_ignored_keys = |version: &ChartVersion| {
-        let reasons = values.iter().filter_map(|value| bitnami_chart::why_unread(&value.path, *version));
-        reasons.filter(|reason| reason.replacement != KeyReplacement::Nothing).count()
-    };
-    let fewest = versions.iter().map(count_ignored_keys).min();
-    versions.retain(|version| Some(count_ignored_keys(version)) == fewest);
 }

@@ -26,6 +26,8 @@ enum Outcome {
 }
 
 /// Adds the objects of `install` to `objects`, and records their folder in `release`, or the unknown value that they depend on.
+///
+/// If the release exceeds a limit, logs a gap instead, and clears `release.missing_input`.
 pub(super) fn add_objects(
     reader: &mut Reader<'_>,
     install: &ChartInstall,
@@ -53,7 +55,7 @@ pub(super) fn add_objects(
     }
 }
 
-/// Charges `budget` for the pods of the largest StatefulSet, once for each chart version.
+/// Charges `budget` for the pods of the largest StatefulSet, once for each chart version. Also fails above [`MAX_PODS`].
 fn charge_budget(
     install: &ChartInstall,
     versions: &[ChartVersion],
@@ -81,7 +83,9 @@ fn generate(install: &ChartInstall, versions: &[ChartVersion], objects: &Kuberne
 
     let mut manifests = chart::build_objects(newest);
     for values in older {
-        if values.has_roles() != newest.has_roles() || values.roles() != newest.roles() {
+        let has_same_stateful_sets =
+            values.has_roles() == newest.has_roles() && values.roles() == newest.roles();
+        if !has_same_stateful_sets {
             return Outcome::NoCommonPods;
         }
         intersect_objects(&mut manifests, &chart::build_objects(values));

@@ -30,13 +30,15 @@ pub(super) fn mount_server_properties<'m>(
     process: &mut Process,
 ) {
     let init_containers = workload.spec.items("initContainers");
-    if let Some(container) =
-        init_containers.iter().find(|container| env_value(container, "KAFKA_MIN_ID").is_some())
-        && let Some(mount) = process.mounts.iter_mut().find(|mount| mount.target.as_str() == CONFIG_FILE)
-        && let Some(file) = (InitContainer { workload, container, ordinal }).server_properties()
-    {
-        (mount.source, mount.kind) = (MountSource::Content(file), MountKind::Config);
-    }
+    let has_min_id = |container: &&YamlValue| env_value(container, "KAFKA_MIN_ID").is_some();
+    let Some(container) = init_containers.iter().find(has_min_id) else { return };
+    let Some(mount) = process.mounts.iter_mut().find(|mount| mount.target.as_str() == CONFIG_FILE) else {
+        return;
+    };
+    let Some(file) = (InitContainer { workload, container, ordinal }).server_properties() else { return };
+
+    mount.source = MountSource::Content(file);
+    mount.kind = MountKind::Config;
 }
 
 /// The chart's init container in one pod.
@@ -55,15 +57,7 @@ impl<'m> InitContainer<'m> {
         let mut properties = LayeredProperties::default();
         properties.add_file(&self.replace_placeholders(&template));
 
-        // A node that migrates from ZooKeeper gets both keys for its id.
-        let id = self.add_ordinal(env_value(self.container, "KAFKA_MIN_ID")?);
-        let has_zookeeper = properties.get("zookeeper.connect").is_some();
-        if !has_zookeeper || properties.get("controller.listener.names").is_some() {
-            properties.set("node.id", &id);
-        }
-        if has_zookeeper {
-            properties.set("broker.id", &id);
-        }
+        set_id(&mut properties, &self.add_ordinal(env_value(self.container, "KAFKA_MIN_ID")?));
 
         // Without the placeholder, the user has written `advertised.listeners`, and it stays as it is.
         if template.as_str().contains(ADDRESS_PLACEHOLDER)
@@ -190,6 +184,7 @@ impl<'m> InitContainer<'m> {
         Some(advertised)
     }
 
+    /// Returns the host that all pods share, or else this pod's entry in the list of hosts.
     fn external_host(&self) -> Option<Text> {
         match self.external_access("HOST") {
             // A reference such as `$(HOST_IP)` only gets its value in the running pod.
@@ -198,6 +193,7 @@ impl<'m> InitContainer<'m> {
         }
     }
 
+    /// Returns the port that all pods share, plus the ordinal if it auto-increments, or else this pod's entry in the list of ports.
     fn external_port(&self) -> Option<Text> {
         match self.external_access("PORT") {
             Some(port) if self.external_access("PORT_AUTOINCREMENT").is_some() => {
@@ -217,6 +213,18 @@ impl<'m> InitContainer<'m> {
     /// Returns the entry at the pod's ordinal in a comma-separated list.
     fn entry_for_pod(&self, list: &Text) -> Option<Text> {
         Some(list.slice().split(b',').nth(self.ordinal?)?.to_text())
+    }
+}
+
+/// Sets `node.id` for a KRaft node, `broker.id` for a broker that uses ZooKeeper, and both for a node that is migrating.
+fn set_id(properties: &mut LayeredProperties, id: &Text) {
+    let has_zookeeper = properties.get("zookeeper.connect").is_some();
+    let uses_kraft = !has_zookeeper || properties.get("controller.listener.names").is_some();
+    if uses_kraft {
+        properties.set("node.id", id);
+    }
+    if has_zookeeper {
+        properties.set("broker.id", id);
     }
 }
 

@@ -9,6 +9,7 @@ use crate::shared::yaml::value::YamlValue;
 pub(super) fn intersect(left: &YamlValue, right: &YamlValue) -> YamlValue {
     match (left, right) {
         (YamlValue::Missing, YamlValue::Missing) => YamlValue::Missing,
+        // A missing value has no span for the hole, so the sides are swapped.
         (YamlValue::Missing, _) => intersect(right, left),
         (YamlValue::Scalar(left_text, _), YamlValue::Scalar(right_text, _)) => {
             if left_text.as_str() == right_text.as_str() {

@@ -10,7 +10,7 @@ pub(super) struct LayeredProperties {
 }
 
 impl LayeredProperties {
-    /// Appends the lines of a property file.
+    /// Appends the lines of a property file, and removes the earlier lines whose keys it sets.
     pub(super) fn add_file(&mut self, file: &Text) {
         let new_lines = logical_lines(file);
         let new_keys: HashSet<&str> = new_lines.iter().filter_map(|line| key_of(line.as_str())).collect();
@@ -43,6 +43,7 @@ impl LayeredProperties {
 
     /// Returns the content of the file.
     pub(super) fn to_text(&self) -> Text {
+        // Without lines, the text stays empty, and has only a placeholder for its span.
         let mut text = Text::empty_at(self.lines.first().map_or(Span::new(FileId(0), 0..0), Text::span));
         for line in &self.lines {
             text.push(line.slice());
@@ -53,6 +54,8 @@ impl LayeredProperties {
 }
 
 /// Returns a property file with the lines that `left` and `right` have in common. Their other settings get holes as values.
+///
+/// Only the first line with each key is considered. Lines without a key, such as comments and holes, are kept from both files.
 pub(super) fn intersect_files(left: &Text, right: &Text) -> Text {
     let files = [logical_lines(left), logical_lines(right)];
     let line_sets = files.each_ref().map(|lines| HashSet::from_iter(lines.iter().map(|line| line.as_str())));
@@ -65,14 +68,13 @@ pub(super) fn intersect_files(left: &Text, right: &Text) -> Text {
             continue;
         }
 
+        let is_in_both_files = || line_sets.iter().all(|set| set.contains(line.as_str()));
         match key {
-            Some(key) if !line_sets.iter().all(|set| set.contains(line.as_str())) => {
-                // Even with an unknown value, `controller.quorum.bootstrap.servers` would imply a recent Kafka release, so it is dropped.
-                if key != "controller.quorum.bootstrap.servers" {
-                    lines.push(setting_line(line.trim().range(0..key.len()), &Text::hole(line.span())));
-                }
-            }
-            _ => lines.push(line.to_text()),
+            None => lines.push(line.to_text()),
+            Some(_) if is_in_both_files() => lines.push(line.to_text()),
+            // Even with an unknown value, this setting would imply a recent Kafka release, so it is dropped.
+            Some("controller.quorum.bootstrap.servers") => {}
+            Some(key) => lines.push(setting_line(line.trim().range(0..key.len()), &Text::hole(line.span()))),
         }
     }
     LayeredProperties { lines }.to_text()

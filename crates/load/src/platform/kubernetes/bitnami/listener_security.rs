@@ -62,6 +62,7 @@ pub(super) fn add_sasl_settings(
         } else if listener.purpose == ChartListenerPurpose::Controller && values.has_roles() {
             let mechanism = uppercase(&values.text("sasl.controllerMechanism"));
             properties.set("sasl.mechanism.controller.protocol", &mechanism);
+            // Before chart version 32, the controller listener accepts only this mechanism.
             if !values.has_kafka_4() {
                 properties.set(&format!("{prefix}.sasl.enabled.mechanisms"), &mechanism);
                 listener_mechanisms = mechanism;
@@ -118,6 +119,7 @@ fn jaas_config(values: &BitnamiValues<'_>, listener: &ChartListener, mechanism: 
         }
     }
 
+    // Before chart version 32, the controller listener does not list the client users.
     let accepts_client_users = listener.purpose != ChartListenerPurpose::Controller || values.has_kafka_4();
     if is_plain && accepts_client_users {
         add_client_users(values, &mut parts);

@@ -3,8 +3,9 @@
 use super::layered_properties::LayeredProperties;
 use super::listener_security;
 use super::listeners::{ADDRESS_PLACEHOLDER, ChartListener, ChartListenerPurpose};
+use super::role::ChartRole;
 use super::texts::{generated_text, join_list_items, join_with_commas};
-use super::values::{BitnamiValues, ChartRole};
+use super::values::BitnamiValues;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::bitnami_chart::ChartVersion;
 

@@ -1,7 +1,8 @@
 //! The listeners that the chart's values describe, and the pods that open them.
 
+use super::role::ChartRole;
 use super::texts::{generated_text, uppercase};
-use super::values::{BitnamiValues, ChartRole};
+use super::values::BitnamiValues;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::bitnami_chart::ChartVersion;

@@ -15,6 +15,7 @@ mod listener_security;
 mod listener_settings;
 mod listeners;
 mod release;
+mod role;
 mod settings;
 mod setup;
 mod texts;
@@ -31,7 +32,10 @@ use kraftlint_model::BitnamiRelease;
 use kraftlint_model::kubernetes::applied::ReleaseName;
 use kraftlint_reading::budget::Budget;
 
-/// Returns the releases of the chart, adds their objects to `objects`, and logs their files as used.
+/// Returns the releases of the chart, and adds their objects and their [`ChartInput`]s to `objects`.
+///
+/// Records each release in `names`, and logs its files, their comments and the mistakes in its values. If the change uninstalls a
+/// release, its files are excluded from `objects` instead.
 ///
 /// `rendered_charts` has each `Chart.yaml` that Helm itself has rendered. The objects of those charts exist already.
 pub(super) fn read_releases(
@@ -68,9 +72,9 @@ pub(super) fn read_releases(
         }
 
         for &file in install.files.iter().filter(|file| logged_files.insert(**file)) {
+            reader.log.note(reader.sources.name(file), true, "a release of Bitnami's chart, or its values");
             // The comments of manifests and of the inputs of earlier generated objects are collected elsewhere.
             let has_only_values = objects.written_in(file).is_empty() && install.value_files.contains(&file);
-            reader.log.note(reader.sources.name(file), true, "a release of Bitnami's chart, or its values");
             if has_only_values && !earlier_inputs.contains(&file) {
                 reader.log.comments.extend(reader.yaml(file).comments().to_vec());
             }
@@ -95,6 +99,7 @@ fn resolve_name(
     let installer = install.installer();
     let installing_file = [install.place.file];
     let release = ReleaseInFiles {
+        // For a dependency, `place` is in the `Chart.yaml` of the umbrella chart.
         chart: install.parent_key.is_some().then_some(install.place.file),
         values: if install.value_files.is_empty() { &installing_file } else { &install.value_files },
         umbrella_key: install.parent_key.clone(),

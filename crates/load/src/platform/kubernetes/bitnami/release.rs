@@ -1,11 +1,10 @@
 //! Describes an installation of Bitnami's chart for the model: its values, its possible chart versions, and what is unknown.
 
 use super::super::installs::ChartInstall;
-use super::by_hand;
 use super::values::is_blank;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
-use kraftlint_knowledge::bitnami_chart::{self, ChartVersion};
+use kraftlint_knowledge::bitnami_chart::{self, ChartVersion, KeyReplacement};
 use kraftlint_model::{BitnamiRelease, ChartValue, MissingReleaseInput};
 
 /// How many levels of the values are recorded. The chart has no key that is nested deeper.
@@ -64,14 +63,33 @@ fn possible_versions(install: &ChartInstall, values: &[ChartValue]) -> Vec<Chart
     // If even the newest allowed version lacks one of the keys, all allowed versions are kept.
     let oldest_with_all_keys =
         values.iter().map(|value| bitnami_chart::first_version_with(&value.path)).max();
-    if versions.last().copied() >= oldest_with_all_keys {
-        versions.retain(|version| Some(*version) >= oldest_with_all_keys);
+    if let Some(oldest) = oldest_with_all_keys
+        && versions.last().is_some_and(|newest| *newest >= oldest)
+    {
+        versions.retain(|version| *version >= oldest);
     }
 
+    // No file names the version of a chart that is installed by hand, so the keys are the only evidence.
     if install.is_installed_manually {
-        by_hand::retain_best_matching_versions(&mut versions, values);
+        retain_best_matching_versions(&mut versions, values);
     }
     versions
+}
+
+/// Keeps only the `versions` that ignore the fewest of `values`, not counting keys that have no replacement.
+///
+/// Does nothing if a version before 24 is possible, because such values may be for a version that is too old to be known.
+fn retain_best_matching_versions(versions: &mut Vec<ChartVersion>, values: &[ChartValue]) {
+    if versions.iter().any(|version| *version < ChartVersion::WITH_ROLES) {
+        return;
+    }
+
+    let count_ignored_keys = |version: &ChartVersion| {
+        let reasons = values.iter().filter_map(|value| bitnami_chart::why_unread(&value.path, *version));
+        reasons.filter(|reason| reason.replacement != KeyReplacement::Nothing).count()
+    };
+    let fewest = versions.iter().map(count_ignored_keys).min();
+    versions.retain(|version| Some(count_ignored_keys(version)) == fewest);
 }
 
 /// Returns the reason why the nodes of the release are not fully known, if there is one.

@@ -3,8 +3,9 @@
 use super::super::substitution;
 use super::layered_properties::LayeredProperties;
 use super::listener_settings::add_listener_settings;
+use super::role::ChartRole;
 use super::texts::{as_helm_prints, generated_text, join_with_commas};
-use super::values::{BitnamiValues, ChartRole};
+use super::values::BitnamiValues;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::bitnami_chart::{ChartVersion, SETTINGS_OF_22};
@@ -34,6 +35,7 @@ pub(super) fn server_properties(values: &BitnamiValues<'_>, role: ChartRole) -> 
         add_user_settings(values, settings, &mut properties);
     }
 
+    // In chart versions 22 and 23, variables are only applied to a file that the user has not replaced.
     if !values.has_roles() && user_config.is_none() {
         add_settings_from_variables(values, &mut properties);
     }
@@ -73,7 +75,9 @@ fn add_generated_settings(values: &BitnamiValues<'_>, role: ChartRole, propertie
         || values.is_enabled("broker.zookeeperMigrationMode");
     if values.has_kraft() {
         // A broker that is still migrating from ZooKeeper has no roles.
-        if role != ChartRole::Broker || !values.is_enabled("broker.zookeeperMigrationMode") {
+        let is_migrating_broker =
+            role == ChartRole::Broker && values.is_enabled("broker.zookeeperMigrationMode");
+        if !is_migrating_broker {
             properties.set("process.roles", &process_roles(values, role));
         }
         add_quorum(values, properties);
@@ -97,6 +101,7 @@ fn add_generated_settings(values: &BitnamiValues<'_>, role: ChartRole, propertie
     }
 }
 
+/// Returns the value of `process.roles`. Controllers are also brokers, unless `controller.controllerOnly` is set.
 fn process_roles(values: &BitnamiValues<'_>, role: ChartRole) -> Text {
     match role {
         ChartRole::Combined => values.text("kraft.processRoles"),
@@ -160,6 +165,7 @@ fn zookeeper_connect(values: &BitnamiValues<'_>) -> Option<Text> {
     Some(servers)
 }
 
+/// Returns the value of `log.dir`: the folder `data` in the mount of the role's volume, or a fixed path in older chart versions.
 fn log_dir(values: &BitnamiValues<'_>, role: ChartRole) -> Text {
     if values.version < LOG_DIR_FOLLOWS_MOUNT {
         // The image adds this default when it starts.

@@ -9,6 +9,8 @@ use crate::shared::prelude::*;
 const SCRIPT_PATH: &str = "/scripts/setup.sh";
 
 /// If `process` runs the start script, replaces the script with the variables that it exports in the pod with this `ordinal`.
+///
+/// This clears the entrypoint and the parsed commands of `process`, and also removes `KAFKA_LOG_DIR` from its environment.
 pub(super) fn export_variables(ordinal: Option<usize>, process: &mut Process) {
     let Some(exported) = exported_variables(ordinal, process) else { return };
 
@@ -36,6 +38,7 @@ fn exported_variables(ordinal: Option<usize>, process: &Process) -> Option<Vec<(
         None => Text::hole(min_id_text.span()),
     };
     let roles = value_of("KAFKA_CFG_PROCESS_ROLES");
+    // A broker without roles uses ZooKeeper.
     let id_variable = if roles.is_empty() { "KAFKA_CFG_BROKER_ID" } else { "KAFKA_CFG_NODE_ID" };
     let mut exported = vec![(id_variable, id)];
 

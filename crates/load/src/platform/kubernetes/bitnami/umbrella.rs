@@ -102,6 +102,7 @@ fn read_kafka_dependencies(reader: &Reader<'_>, file: FileId) -> Vec<YamlValue> 
     chart.items("dependencies").iter().filter(|entry| is_bitnami_kafka(entry)).cloned().collect()
 }
 
+/// Returns `true` for a version with three numbers, such as `31.1.0`, unlike a range such as `31.x.x` or `^31.1.0`.
 fn is_exact_version(version: &str) -> bool {
     version.split('.').filter(|part| part.parse::<u16>().is_ok()).count() == 3
 }

@@ -3,44 +3,11 @@
 use std::cell::Cell;
 
 use super::super::installs::ChartInstall;
+use super::role::ChartRole;
 use super::texts::{generated_text, join_with_commas};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::{MISSING, YamlValue};
 use kraftlint_knowledge::bitnami_chart::{self, ChartVersion};
-
-/// One of the chart's StatefulSets.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum ChartRole {
-    /// The only StatefulSet of chart versions before 24, whose keys are at the top level of the values.
-    Combined,
-    Controller,
-    Broker,
-}
-
-impl ChartRole {
-    /// Returns the path of this role's `key`, such as `controller.replicaCount`.
-    pub(super) fn path(self, key: &str) -> String {
-        match self {
-            ChartRole::Combined => key.to_owned(),
-            ChartRole::Controller => format!("controller.{key}"),
-            ChartRole::Broker => format!("broker.{key}"),
-        }
-    }
-
-    /// Returns the key that findings about the StatefulSet as a whole point to.
-    pub(super) fn anchor_key(self) -> &'static str {
-        match self {
-            ChartRole::Combined => "replicaCount",
-            ChartRole::Controller => "controller",
-            ChartRole::Broker => "broker",
-        }
-    }
-
-    /// Returns the path of a key for this role's external Services, such as `externalAccess.broker.service.type`.
-    pub(super) fn external_service_path(self, key: &str) -> String {
-        format!("externalAccess.{}.{key}", self.path("service"))
-    }
-}
 
 /// The values of an installation, with the defaults of one chart version and without the keys that only other versions read.
 pub(super) struct BitnamiValues<'v> {
@@ -84,6 +51,7 @@ impl<'v> BitnamiValues<'v> {
 
     /// Returns the span for generated texts that do not depend on a particular key.
     pub(super) fn anchor(&self) -> Span {
+        // The empty path matches no key, so this falls back to the installation's anchor.
         self.span("")
     }
 
@@ -184,7 +152,7 @@ impl<'v> BitnamiValues<'v> {
         self.is_enabled("kraft.enabled")
     }
 
-    /// Returns the roles that have pods.
+    /// Returns the roles that have pods. Without KRaft, the chart creates no controllers, whatever their `replicaCount` is.
     pub(super) fn roles(&self) -> Vec<ChartRole> {
         let roles: &[ChartRole] = if self.has_roles() {
             &[ChartRole::Controller, ChartRole::Broker]

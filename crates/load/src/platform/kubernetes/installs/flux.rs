@@ -1,7 +1,8 @@
 //! Reads the chart and the values of a Flux `HelmRelease`, following its references to other objects.
 
 use super::super::objects::KubernetesObject;
-use super::install::{ChartInstall, InstalledChart};
+use super::install::ChartInstall;
+use super::installed_chart::InstalledChart;
 use super::tree::{key_span, scalar};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
@@ -37,7 +38,7 @@ impl<'o> FluxReferences<'o> {
     }
 
     /// Returns the text at `key` in the referenced ConfigMap or Secret, unless SOPS has encrypted that object.
-    fn data(&self, folder: &str, reference: &'o YamlValue, key: &str) -> Option<&'o Text> {
+    fn readable_data(&self, folder: &str, reference: &'o YamlValue, key: &str) -> Option<&'o Text> {
         let object = self.resolve(folder, reference)?;
         if object.root.has("sops") {
             return None;
@@ -121,6 +122,7 @@ fn read_chart<'o>(
     let chart_spec = spec.lookup("chart.spec");
     if matches!(chart_spec, YamlValue::Missing) {
         let source = references.resolve(folder, spec.lookup("chartRef"))?.root.lookup("spec");
+        // `chartRef` names an OCIRepository, whose address ends with the name of the chart.
         let version = source.text("ref.semver").or_else(|| source.text("ref.tag"));
         let chart = InstalledChart::from_repository(source.str("url"), "")?;
         return Some(ChartInstall {
@@ -146,6 +148,8 @@ fn read_chart<'o>(
 }
 
 /// Adds the values in the ConfigMap or Secret `name`, to which an entry of `valuesFrom` refers.
+///
+/// Sets `unreadable_values` if the object is not among the files, is encrypted, or is a Secret for a local chart.
 fn add_referenced_values<'o>(
     reader: &mut Reader<'_>,
     references: &FluxReferences<'o>,
@@ -164,7 +168,7 @@ fn add_referenced_values<'o>(
         "" => "values.yaml",
         key => key,
     };
-    if let Some(text) = references.data(folder, reference, key) {
+    if let Some(text) = references.readable_data(folder, reference, key) {
         install.files.push(text.file());
         install.add_values(&scalar(text.clone()));
     } else if let Some(file) = references.generator_file(folder, name.as_str(), key) {

@@ -13,6 +13,7 @@ const VALUE_FUNCTIONS: [&str; 4] = ["file", "templatefile", "yamlencode", "jsone
 /// The deepest nesting that is parsed. Anything deeper is unknown.
 const MAX_DEPTH: usize = 32;
 
+/// Returns the top-level blocks and attributes of a Terraform file as a mapping.
 pub(super) fn parse(text: &Text) -> YamlValue {
     Parser { text: text.slice(), offset: 0, depth: 0 }.body()
 }
@@ -227,15 +228,18 @@ impl<'t> Parser<'t> {
             if self.eat("${") || self.eat("%{") {
                 let inner = self.items().pop();
                 // `"${file("values.yaml")}"` is the old way to write the call.
-                if start == content_start && matches!(inner, Some(YamlValue::Map(..))) && self.eat("\"") {
+                let starts_with_call = start == content_start && matches!(inner, Some(YamlValue::Map(..)));
+                if starts_with_call && self.eat("\"") {
                     return inner;
                 }
                 text.push_hole(self.consumed_since(start).span());
             } else if self.eat("\\") {
                 let escaped = self.bump()?;
                 is_known &= "n\"\\".contains(escaped);
-                text.push_decoded(&escaped.to_string().replace('n', "\n"), self.consumed_since(start).span());
+                let decoded = if escaped == 'n' { '\n' } else { escaped };
+                text.push_decoded(&decoded.to_string(), self.consumed_since(start).span());
             } else {
+                // A `$` or `%` without a brace is literal text.
                 self.bump()?;
                 text.push(self.consumed_since(start));
             }
@@ -244,6 +248,7 @@ impl<'t> Parser<'t> {
 
     /// Parses a heredoc after its `<<`, without its blank lines. Any `${…}` stays as it is, and a `%{…}` directive gives `None`.
     fn heredoc(&mut self) -> Option<YamlValue> {
+        // `<<-` removes the indentation that all lines share.
         let is_indented = self.eat("-");
         let delimiter = self.take_while(|c| c != '\n').as_str().trim();
         let (start, mut lines) = (self.offset, Vec::new());

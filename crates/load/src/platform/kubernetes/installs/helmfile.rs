@@ -1,6 +1,7 @@
 //! Finds the charts that a Helmfile installs.
 
-use super::install::{ChartInstall, InstalledChart};
+use super::install::ChartInstall;
+use super::installed_chart::InstalledChart;
 use super::tree;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;

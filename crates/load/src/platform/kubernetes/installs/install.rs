@@ -1,52 +1,12 @@
 //! One installation of a chart, and the values that it gets.
 
 use super::super::objects::ChartInstaller;
-use super::tree;
+use super::installed_chart::InstalledChart;
+use super::{set_syntax, tree};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
-use kraftlint_knowledge::bitnami_chart::is_repository;
 use kraftlint_model::kubernetes::applied::Deployer;
 use kraftlint_reading::text::HOLE;
-
-/// Which chart is installed.
-#[derive(Clone, PartialEq, Eq)]
-pub(crate) enum InstalledChart {
-    /// Bitnami's chart for Kafka.
-    Bitnami,
-    /// A chart at this path, relative to the folder of the file that names it, or to a folder above that.
-    Local(String),
-    /// The name of the chart or of its repository contains a variable.
-    Unknown,
-}
-
-impl InstalledChart {
-    /// Returns [`InstalledChart::Bitnami`] if the chart `name` in `repository` is Bitnami's chart for Kafka.
-    ///
-    /// `name` may be empty if the address ends with it, as `oci://registry-1.docker.io/bitnamicharts/kafka` does.
-    pub(crate) fn from_repository(repository: &str, name: &str) -> Option<InstalledChart> {
-        let address = format!("{repository}/{name}");
-        let (repository, name) = address.trim_end_matches(['/', '.']).rsplit_once('/')?;
-        (name == "kafka" && is_repository(repository)).then_some(InstalledChart::Bitnami)
-    }
-
-    /// Returns the chart that Helm installs for `name`, or `None` for a chart in `repository` that is not Bitnami's chart for Kafka.
-    ///
-    /// If `repository` is empty, `name` is either a full reference such as `bitnami/kafka`, or a path.
-    pub(crate) fn resolve(repository: &str, name: &str) -> Option<InstalledChart> {
-        let has_variable = repository.contains([HOLE, '{']) || path::file_name(name).contains([HOLE, '{']);
-        if has_variable {
-            return InstalledChart::from_repository(repository, name).or(Some(InstalledChart::Unknown));
-        }
-        if !repository.is_empty() {
-            return InstalledChart::from_repository(repository, name);
-        }
-        match InstalledChart::from_repository(name, "") {
-            // `./bitnami/kafka` is a local copy.
-            Some(chart) if !name.starts_with('.') => Some(chart),
-            _ => Some(InstalledChart::Local(name.to_owned())),
-        }
-    }
-}
 
 /// One release of a chart, with the values that it gets from files and from the command or resource that installs it.
 #[derive(Clone)]
@@ -152,6 +112,8 @@ impl ChartInstall {
     }
 
     /// Merges `values` over the current ones. They may be a mapping, or a string that contains YAML.
+    ///
+    /// Also records them in `inline_parts` and `has_inline_values`. Invalid YAML or a value of another type sets `unreadable_values`.
     pub(crate) fn add_values(&mut self, values: &YamlValue) {
         self.inline_parts.push(values.clone());
         match values {
@@ -174,6 +136,8 @@ impl ChartInstall {
     }
 
     /// Merges the values file at the path `name`, which is relative to `folder` or to a folder above it.
+    ///
+    /// Sets `unreadable_values` if no such file can be opened.
     pub(crate) fn add_file_by_path(&mut self, reader: &mut Reader<'_>, folder: &str, name: &Text) {
         let relative_path = strip_leading_variable(name.as_str());
         let mut folders = path::upwards(folder).chain([""]);
@@ -183,7 +147,9 @@ impl ChartInstall {
         }
     }
 
-    /// Merges the values in `file` over the current ones.
+    /// Merges the values in `file` over the current ones, and adds the file to `files` and `value_files`.
+    ///
+    /// Sets `unreadable_values` if the file is encrypted or is not valid YAML.
     pub(crate) fn add_file(&mut self, reader: &Reader<'_>, file: FileId) {
         self.files.push(file);
         self.value_files.push(file);
@@ -199,7 +165,7 @@ impl ChartInstall {
 
     /// Sets the value at a dotted `path`, as `--set` does.
     pub(crate) fn set(&mut self, path: Slice<'_>, value: Slice<'_>) {
-        self.set_value(path, &parse_set_value(value));
+        self.set_value(path, &set_syntax::parse_value(value));
     }
 
     /// Sets one value as `--set-string` does. A value in braces is handled as by `--set`.
@@ -207,7 +173,7 @@ impl ChartInstall {
         if value.as_str().starts_with('{') {
             self.set(path, value);
         } else {
-            self.set_value(path, &tree::scalar(tree::unescaped(value)));
+            self.set_value(path, &tree::scalar(set_syntax::unescaped(value)));
         }
     }
 
@@ -227,14 +193,16 @@ impl ChartInstall {
         }
     }
 
-    /// Sets the value at a dotted `path`. A path with a variable in it may be any path, so it makes the values unreadable.
+    /// Sets the value at a dotted `path` in `values` and `raw_values`, and sets `has_inline_values`.
+    ///
+    /// A path with a variable in it may be any path, so it sets `unreadable_values` instead.
     fn set_value(&mut self, path: Slice<'_>, value: &YamlValue) {
         if path.has_hole() {
             self.unreadable_values = Some(path.span());
             return;
         }
-        tree::set(&mut self.values, path, tree::with_placeholder_holes(value));
-        tree::set(&mut self.raw_values, path, tree::with_placeholder_holes(value));
+        set_syntax::set(&mut self.values, path, tree::with_placeholder_holes(value));
+        set_syntax::set(&mut self.raw_values, path, tree::with_placeholder_holes(value));
         self.has_inline_values = true;
     }
 
@@ -262,19 +230,6 @@ impl ChartInstall {
 fn literal_name(text: &str) -> Option<String> {
     let is_name = !text.is_empty() && text.bytes().all(|b| b.is_ascii_alphanumeric() || b"-.".contains(&b));
     is_name.then(|| text.to_owned())
-}
-
-/// Parses the value of a `--set` option: `null`, a list such as `{a,b}`, or a scalar.
-fn parse_set_value(value: Slice<'_>) -> YamlValue {
-    let parse_scalar = |text: Slice<'_>| tree::typed_scalar(tree::unescaped(text));
-    let text = value.as_str();
-    // `{{ … }}` is a template action.
-    let is_list = text.starts_with('{') && text.ends_with('}') && !text.starts_with("{{");
-    if is_list {
-        let items = tree::split(value.range(1..text.len() - 1), b',');
-        return YamlValue::List(items.into_iter().map(parse_scalar).collect(), value.span());
-    }
-    if text == "null" { YamlValue::Missing } else { parse_scalar(value) }
 }
 
 /// Removes a leading variable from a path such as `$DIR/values.yaml`, or Argo CD's `$values/kafka.yaml`.

@@ -1,17 +1,22 @@
 //! Finds where Helm charts are installed, and with which values. The model of Bitnami's chart and `--render` both use the result.
 
+mod ansible;
 mod flux;
 mod hcl;
 mod helmfile;
 mod install;
+mod installed_chart;
 mod resources;
 mod scripts;
+mod set_syntax;
+mod skaffold;
 pub(super) mod slips;
 mod tasks;
 mod terraform;
 pub(super) mod tree;
 
-pub(super) use install::{ChartInstall, InstalledChart};
+pub(super) use install::ChartInstall;
+pub(super) use installed_chart::InstalledChart;
 
 use super::kustomize::KustomizeOverlays;
 use super::objects::KubernetesObjects;

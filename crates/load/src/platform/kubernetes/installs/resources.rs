@@ -4,7 +4,8 @@ use super::super::argo;
 use super::super::kustomize::KustomizeOverlays;
 use super::super::objects::{KubernetesObject, KubernetesObjects};
 use super::flux::{self, FluxReferences};
-use super::install::{ChartInstall, InstalledChart};
+use super::install::ChartInstall;
+use super::installed_chart::InstalledChart;
 use super::tree::key_span;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
@@ -73,9 +74,11 @@ fn add_installer_details(
     overlays: &KustomizeOverlays,
 ) {
     let is_kustomization = object.is_kind("Kustomization");
+    // Without `targetNamespace`, Flux installs the chart into the namespace of the HelmRelease.
+    let is_release_without_target = object.is_kind("HelmRelease") && !object.root.has("spec.targetNamespace");
     install.deployer = object.deployer();
-    install.inherits_namespace =
-        is_kustomization || (object.is_kind("HelmRelease") && !object.root.has("spec.targetNamespace"));
+    install.inherits_namespace = is_kustomization || is_release_without_target;
+
     // For a kustomization, `read_kustomize_chart` has already looked for patches.
     if is_kustomization || install.unreadable_values.is_some() {
         return;
@@ -122,6 +125,7 @@ fn read_argo_source(
     for file in helm.texts("valueFiles") {
         install.add_file_by_path(reader, folder, &argo_values_path(source, &file));
     }
+    // Argo CD ignores `values` if there is a `valuesObject`.
     let values_key = if helm.has("valuesObject") { "valuesObject" } else { "values" };
     install.add_values(helm.lookup(values_key));
     install.set_entries(helm.items("parameters"));
@@ -153,6 +157,7 @@ fn read_k3s_chart(folder: &str, object: &KubernetesObject) -> Option<ChartInstal
     let mut install = ChartInstall::new(chart, spec.span("chart")?, folder)
         .with_release_name(object.name(), spec.str("targetNamespace"));
     install.version = spec.text("version");
+    // The Secrets that `valuesSecrets` names are not read, so they may set any value.
     install.unreadable_values = key_span(spec, "valuesSecrets");
     install.add_values(spec.lookup("valuesContent"));
     for (key, value) in spec.pairs("set") {

@@ -1,8 +1,10 @@
 //! Finds `helm install` and `helm upgrade` in scripts, pipelines and task runners.
 
 use super::super::commands::DeployToolCall;
-use super::install::{ChartInstall, InstalledChart};
-use super::tree::{self, scalar};
+use super::install::ChartInstall;
+use super::installed_chart::InstalledChart;
+use super::set_syntax;
+use super::tree::scalar;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::script::CommandInput;
 
@@ -124,6 +126,7 @@ fn resolve_chart(
     InstalledChart::resolve("", reference)
 }
 
+/// Adds the values of each `-f` or `--values` option, which names comma-separated files, or standard input with `-`.
 fn add_values_files(reader: &mut Reader<'_>, install: &mut ChartInstall, call: &HelmCall<'_>) {
     for file in call.parsed.option_values(&["-f", "--values"]).flat_map(|files| files.split(b',')) {
         match &call.command.input {
@@ -141,7 +144,7 @@ fn apply_set_options(install: &mut ChartInstall, call: &DeployToolCall<'_>) {
     let setters: [(&'static [&str], ValueSetter); 2] =
         [(&["--set"], ChartInstall::set), (&["--set-string"], ChartInstall::set_string)];
     for (option, set) in setters {
-        for pair in call.option_values(option).flat_map(|pairs| tree::split(pairs, b',')) {
+        for pair in call.option_values(option).flat_map(|pairs| set_syntax::split(pairs, b',')) {
             match pair.split_once(b'=') {
                 Some((key, value)) => set(install, key, value),
                 // In `--set $OVERRIDES`, the key is unknown.

@@ -1,6 +1,7 @@
 //! Finds the charts that Terraform's `helm_release` resources install.
 
-use super::install::{ChartInstall, InstalledChart};
+use super::install::ChartInstall;
+use super::installed_chart::InstalledChart;
 use super::{hcl, tree};
 use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;

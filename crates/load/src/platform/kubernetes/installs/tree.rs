@@ -1,5 +1,6 @@
-//! Builds, parses and merges trees of Helm values, from values files, from YAML in strings and from `--set` arguments.
+//! Builds, parses and merges trees of Helm values, from values files and from YAML in strings.
 
+use super::set_syntax;
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::replace_references_with_holes;
 use crate::shared::yaml::value::YamlValue;
@@ -7,28 +8,9 @@ use kraftlint_knowledge::schema::KubernetesType;
 use kraftlint_reading::source::FileContent;
 use kraftlint_reading::{jinja, yaml};
 
-/// The highest index to which `--set` extends a list.
-const MAX_LIST_INDEX: usize = 256;
-
-/// The number of segments of a `--set` path that are followed.
-const MAX_PATH_SEGMENTS: usize = 32;
-
-/// From this number on, Helm prints a number from a values file in exponent form, such as `1e+06`.
-const EXPONENT_THRESHOLD: u32 = 1_000_000;
-
 /// Returns `text` as a YAML string.
 pub(crate) fn scalar(text: Text) -> YamlValue {
     YamlValue::Scalar(text, Some(KubernetesType::Text))
-}
-
-/// Returns a value of `--set` with its type. A large number stays a string: unlike one from a file, Helm prints it unchanged.
-pub(crate) fn typed_scalar(text: Text) -> YamlValue {
-    let kind = match text.as_str() {
-        "true" | "false" => KubernetesType::Boolean,
-        _ if text.number::<u32>().is_some_and(|number| number < EXPONENT_THRESHOLD) => KubernetesType::Number,
-        _ => KubernetesType::Text,
-    };
-    YamlValue::Scalar(text, Some(kind))
 }
 
 /// Merges `overlay` into `base`. Mappings are merged key by key, and any other value that is present replaces that of `base`.
@@ -57,79 +39,6 @@ fn merge_entries(entries: &mut Vec<(Text, YamlValue)>, overlay: Vec<(Text, YamlV
     }
 }
 
-/// Splits an argument of `--set` at each `separator` that is neither escaped nor in braces.
-pub(crate) fn split(text: Slice<'_>, separator: u8) -> Vec<Slice<'_>> {
-    let mut parts = Vec::new();
-    let mut start = 0;
-    let mut is_escaped = false;
-    let mut is_in_braces = false;
-    for (offset, byte) in text.as_str().bytes().enumerate() {
-        match byte {
-            _ if is_escaped => {}
-            b'{' | b'}' => is_in_braces = byte == b'{',
-            _ if byte == separator && !is_in_braces => {
-                parts.push(text.range(start..offset));
-                start = offset + 1;
-            }
-            _ => {}
-        }
-        is_escaped = byte == b'\\' && !is_escaped;
-    }
-    parts.push(text.range(start..text.as_str().len()));
-    parts
-}
-
-/// Returns a part of a `--set` argument without its backslashes.
-pub(crate) fn unescaped(text: Slice<'_>) -> Text {
-    let mut without_backslashes = Text::empty_at(text.span());
-    text.split(b'\\').for_each(|part| without_backslashes.push(part));
-    without_backslashes
-}
-
-/// Sets the value at a path such as `sasl.client.users[0]` or `data.server\.properties`.
-pub(crate) fn set(mut tree: &mut YamlValue, path: Slice<'_>, value: YamlValue) {
-    for segment in split(path, b'.').into_iter().take(MAX_PATH_SEGMENTS) {
-        let (key, index) = match segment.split_once(b'[') {
-            Some((key, rest)) => (key, rest.as_str().trim_end_matches(']').parse::<usize>().ok()),
-            None => (segment, None),
-        };
-        let Some(child) = ensure_entry(tree, unescaped(key), segment.span()) else { return };
-        tree = child;
-
-        if let Some(index) = index {
-            let Some(item) = ensure_item(tree, index, segment.span()) else { return };
-            tree = item;
-        }
-    }
-    *tree = value;
-}
-
-/// Returns the value at `key`, which is added if needed. If `tree` is not a mapping, it first becomes an empty one at `span`.
-fn ensure_entry(tree: &mut YamlValue, key: Text, span: Span) -> Option<&mut YamlValue> {
-    if !matches!(tree, YamlValue::Map(..)) {
-        *tree = YamlValue::Map(Vec::new(), span);
-    }
-    let YamlValue::Map(entries, _) = tree else { return None };
-    let Some(index) = entries.iter().position(|(entry_key, _)| entry_key.as_str() == key.as_str()) else {
-        entries.push((key, YamlValue::Missing));
-        return entries.last_mut().map(|(_, value)| value);
-    };
-
-    let (entry_key, value) = entries.get_mut(index)?;
-    *entry_key = key;
-    Some(value)
-}
-
-/// Returns the item at `index`, extending the list up to [`MAX_LIST_INDEX`]. If `tree` is not a list, it first becomes one at `span`.
-fn ensure_item(tree: &mut YamlValue, index: usize, span: Span) -> Option<&mut YamlValue> {
-    if !matches!(tree, YamlValue::List(..)) {
-        *tree = YamlValue::List(Vec::new(), span);
-    }
-    let YamlValue::List(items, _) = tree else { return None };
-    items.resize(items.len().max(index.min(MAX_LIST_INDEX) + 1), YamlValue::Missing);
-    items.get_mut(index)
-}
-
 /// Returns the span of `key` itself in `map`, rather than that of its value.
 pub(super) fn key_span(map: &YamlValue, key: &str) -> Option<Span> {
     map.entries()
@@ -142,7 +51,7 @@ pub(super) fn key_span(map: &YamlValue, key: &str) -> Option<Span> {
 pub(crate) fn map<const N: usize>(place: Span, entries: [(&str, YamlValue); N]) -> YamlValue {
     let mut tree = YamlValue::Map(Vec::new(), place);
     for (path, value) in entries.into_iter().filter(|(_, value)| value.place().is_some()) {
-        set(&mut tree, Text::decoded(path, place).slice(), value);
+        set_syntax::set(&mut tree, Text::decoded(path, place).slice(), value);
     }
     tree
 }
@@ -186,8 +95,8 @@ pub(crate) fn values_in_string(string: &Text) -> Option<YamlValue> {
 
 /// Parses the YAML in `string`. The spans of the tree are offsets into the string, not into its file.
 pub(super) fn parse_string(string: &Text) -> YamlTree {
-    let may_have_directive = false;
-    yaml::parse(string.file(), &FileContent::utf8(string.as_str()), may_have_directive)
+    let with_comments = false;
+    yaml::parse(string.file(), &FileContent::utf8(string.as_str()), with_comments)
 }
 
 /// Returns `text`, which was parsed from `string`, with the spans that its lines have in the file.

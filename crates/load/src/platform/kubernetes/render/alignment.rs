@@ -45,7 +45,7 @@ enum TieBreak {
 #[derive(Clone, Copy, Default)]
 struct Cell {
     best: usize,
-    /// The best score if the block printed the line, or 0 if it cannot have.
+    /// The best score if the block printed the line, or 0 if it cannot have. Every match scores at least 1.
     if_matched: usize,
 }
 
@@ -57,6 +57,7 @@ struct ScoreTable {
 }
 
 impl ScoreTable {
+    /// Fills the table from its last cell to its first. Returns `None` if it would exceed [`MAX_CELLS`].
     fn compute(document: &RenderedDocument<'_>, blocks: &[TemplateBlock<'_>]) -> Option<ScoreTable> {
         let line_count = document.lines.len();
         let width = blocks.len() + 1;
@@ -101,12 +102,17 @@ impl ScoreTable {
                 TieBreak::SkipBlock => can_skip_block,
             };
 
+            let is_line_skip_chosen = match tie_break {
+                TieBreak::SkipLine => can_skip_line,
+                TieBreak::SkipBlock => can_skip_line && !can_skip_block,
+            };
+
             if if_matched == best && !can_take_preferred_skip {
                 aligned.extend(
                     (0..block.lines.len()).map(|line| Some(LineInBlock { block: block_index, line })),
                 );
                 block_index = block.next_block;
-            } else if can_skip_line && (tie_break == TieBreak::SkipLine || !can_skip_block) {
+            } else if is_line_skip_chosen {
                 aligned.push(None);
             } else {
                 block_index += 1;

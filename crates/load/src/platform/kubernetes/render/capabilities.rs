@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use super::super::charts::files_deploy_kafka;
+use super::chart_values::ChartValues;
 use super::package::ChartPackage;
 use super::template::{self, TemplatePart};
-use super::values::{self, ChartValues};
+use super::values;
 use crate::shared::prelude::*;
 
 /// The API groups of the Kafka operators.
@@ -46,6 +47,7 @@ pub(super) fn queries_hiding_nodes(
     for (chart_keys, folder) in &package.chart_folders {
         let values = ChartValues::new(values::nested(&defaults, chart_keys));
         for (name, file) in package.files_with_prefix(format!("{folder}/templates/")) {
+            // Helm prints no manifest for helpers such as `_helpers.tpl`, or for the notes.
             let is_manifest = !path::file_name(name).starts_with('_') && name != "NOTES.txt";
             if is_manifest && !rendered_templates.contains(&file) && files_deploy_kafka(reader, &[file]) {
                 queries.extend(first_query(&template::file_text(&reader.sources, file), &patterns, &values));
@@ -74,7 +76,8 @@ fn query_patterns(reader: &Reader<'_>, package: &ChartPackage) -> Vec<String> {
 fn first_query(text: &Text, patterns: &[String], values: &ChartValues<'_>) -> Option<Span> {
     for part in template::parse_lines(text.file(), text.as_str()).into_iter().flatten() {
         let is_condition = matches!(part.keyword(), Some("if" | "else" | "with"));
-        if !is_condition && !part.text.contains(":=") {
+        let is_assignment = part.text.contains(":=");
+        if !is_condition && !is_assignment {
             continue;
         }
         if is_disabled_by_values(&part, values) {

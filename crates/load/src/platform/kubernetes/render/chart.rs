@@ -8,7 +8,8 @@ use super::super::objects::GeneratedObjects;
 use super::jobs::{RenderOutcome, RenderTools};
 use super::misspelt::ValuesInTemplates;
 use super::package::ChartPackage;
-use super::releases::{self, ReleaseWithFiles};
+use super::release::ReleaseWithFiles;
+use super::releases;
 use super::{RenderResults, capabilities, helm, missing, values};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
@@ -27,7 +28,7 @@ pub(super) fn render(
     let mut requests = Vec::new();
     for ChartPlan { package, releases, .. } in &plans {
         for release in releases {
-            requests.extend((0..helm::pass_count(package, release)).map(|pass| (package, release, pass)));
+            requests.extend(helm::passes(package, release).iter().map(|pass| (package, release, *pass)));
         }
     }
     let outcomes =
@@ -38,6 +39,8 @@ pub(super) fn render(
 }
 
 /// Collects the files and the releases of each chart that must be rendered.
+///
+/// Records the attempted files and the failures in `results`. A chart that only wraps Bitnami's is left out, as it needs no Helm.
 fn plan_charts(
     reader: &mut Reader<'_>,
     charts: &ChartFolders,
@@ -74,7 +77,9 @@ fn plan_charts(
     plans
 }
 
-/// Returns the releases of a chart. An installation whose values are unknown is recorded as a failure instead.
+/// Returns the releases of a chart: those in kraftlint's settings, or else those that `installs` and the values files imply.
+///
+/// In the latter case, logs the mistakes in the values of `installs`, and records one whose values are unknown as a failure instead.
 fn find_releases(
     reader: &mut Reader<'_>,
     chart: &ChartFolder,
@@ -118,8 +123,27 @@ struct FailedRelease {
     reason: String,
 }
 
+/// Removes the failures that are not worth reporting, given the `object_sets` of the releases that succeeded.
+///
+/// A chart may require values that it has no defaults for, so a release with only the defaults is expected to fail. It is only reported
+/// if no release succeeded, and then it also covers the releases directly after it that fail for the same reason.
+fn drop_expected_failures(
+    sources: &Sources,
+    failures: &mut Vec<FailedRelease>,
+    object_sets: &[GeneratedObjects],
+) {
+    let overrides_defaults =
+        |failure: &FailedRelease| failure.release.last_file_with_values(sources).is_some();
+    if !object_sets.is_empty() {
+        failures.retain(overrides_defaults);
+    }
+    failures.dedup_by(|later, earlier| !overrides_defaults(earlier) && later.reason == earlier.reason);
+}
+
 impl ChartPlan {
     /// Takes the outcomes of this chart's jobs from the front of `outcomes`, and returns the objects of each release that succeeded.
+    ///
+    /// Logs the mistakes in the values files, and adds the failures, the misspelt values and the rendered charts to `results`.
     fn read_outcomes(
         mut self,
         reader: &mut Reader<'_>,
@@ -132,7 +156,7 @@ impl ChartPlan {
         let mut failures = Vec::new();
         for release in std::mem::take(&mut self.releases) {
             slips::record_for_files(reader, &release.values_files);
-            let first_attempt = outcomes.take(helm::pass_count(&self.package, &release)).collect();
+            let first_attempt = outcomes.take(helm::passes(&self.package, &release).len()).collect();
             let outputs = self.retry_without_failing_templates(reader, tools, &release, first_attempt);
 
             let values = release.merged_values(reader, &self.package, &[]);
@@ -143,12 +167,7 @@ impl ChartPlan {
             }
         }
 
-        // A chart may require values that it has no defaults for. A release with only the defaults is then expected to fail, so
-        // it is only reported if no release succeeded, and then it also covers the following releases that fail for the same reason.
-        let overrides_defaults =
-            |failure: &FailedRelease| failure.release.last_file_with_values(&reader.sources).is_some();
-        failures.retain(|failure| overrides_defaults(failure) || object_sets.is_empty());
-        failures.dedup_by(|later, earlier| !overrides_defaults(earlier) && later.reason == earlier.reason);
+        drop_expected_failures(&reader.sources, &mut failures, &object_sets);
         for failure in failures {
             self.report_failure(reader, failure, results);
         }
@@ -161,6 +180,8 @@ impl ChartPlan {
     }
 
     /// Returns Helm's output for each pass. While a template fails because of a missing dependency, renders again without it.
+    ///
+    /// Such a template is added to `package.skipped_templates`, so that later releases are rendered without it too.
     fn retry_without_failing_templates(
         &mut self,
         reader: &Reader<'_>,
@@ -168,7 +189,7 @@ impl ChartPlan {
         release: &ReleaseWithFiles,
         mut outcomes: Vec<RenderOutcome>,
     ) -> Result<Vec<String>, String> {
-        let passes = Vec::from_iter(0..outcomes.len());
+        let passes = helm::passes(&self.package, release);
         // All first attempts ran together, so they still had the templates that were skipped for an earlier release since then.
         let mut is_attempt_outdated = !self.package.skipped_templates.is_empty();
         while let Some(Err(message)) = outcomes.first() {
@@ -179,7 +200,7 @@ impl ChartPlan {
                 self.package.skipped_templates.push(template);
             }
             is_attempt_outdated = false;
-            outcomes = tools.run(&passes, |pass| helm::job(&reader.sources, &self.package, release, *pass));
+            outcomes = tools.run(passes, |pass| helm::job(&reader.sources, &self.package, release, *pass));
         }
         outcomes.into_iter().collect()
     }

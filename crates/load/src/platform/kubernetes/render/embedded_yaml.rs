@@ -7,8 +7,8 @@ use kraftlint_reading::yaml;
 
 /// Returns the YAML documents in the string `outer`, with spans that point into the file that contains the string.
 pub(super) fn parse(outer: &Text) -> Vec<YamlValue> {
-    let may_have_directive = false;
-    let tree = yaml::parse(outer.file(), &FileContent::utf8(outer.as_str()), may_have_directive);
+    let with_comments = false;
+    let tree = yaml::parse(outer.file(), &FileContent::utf8(outer.as_str()), with_comments);
     YamlValue::documents(&tree).into_iter().map(|document| relocate_value(document, outer)).collect()
 }
 

@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 use super::super::objects::{self, GeneratedObjects};
 use super::missing_dependency::MissingDependency;
 use super::package::{CHART_FOLDER, ChartPackage};
-use super::releases::ReleaseWithFiles;
+use super::release::ReleaseWithFiles;
 use super::trace_chart::{self, OutputsByTemplate};
+use super::values::RenderPass;
 use super::{capabilities, copy, empty_object_set, random, split_documents, values};
 use crate::shared::prelude::*;
 use kraftlint_model::{Variant, VariantKind};
@@ -16,13 +17,22 @@ use kraftlint_reading::text::HOLE;
 /// The namespace that Helm uses if none is given.
 const DEFAULT_NAMESPACE: &str = "default";
 
-/// Returns how many times a release must be rendered. Random and unknown values are found by comparing two outputs.
-pub(super) fn pass_count(package: &ChartPackage, release: &ReleaseWithFiles) -> usize {
-    if package.may_have_random_values || release.has_holes() { 2 } else { 1 }
+/// Returns the passes in which a release must be rendered. Random and unknown values are found by comparing two outputs.
+pub(super) fn passes(package: &ChartPackage, release: &ReleaseWithFiles) -> &'static [RenderPass] {
+    if package.may_have_random_values || release.has_holes() {
+        &[RenderPass::First, RenderPass::Second]
+    } else {
+        &[RenderPass::First]
+    }
 }
 
-/// Returns the job that renders `release`. `pass` is 0 for the first rendering, and 1 for the second.
-pub(super) fn job(sources: &Sources, package: &ChartPackage, release: &ReleaseWithFiles, pass: usize) -> Job {
+/// Returns the job that renders `release`, with a placeholder for each missing dependency and a blank file for each skipped template.
+pub(super) fn job(
+    sources: &Sources,
+    package: &ChartPackage,
+    release: &ReleaseWithFiles,
+    pass: RenderPass,
+) -> Job {
     let mut files = BTreeMap::from_iter(package.missing.iter().map(MissingDependency::placeholder_chart));
     for (copy_path, file) in &package.files {
         let is_skipped = package.skipped_templates.contains(file);
@@ -49,10 +59,12 @@ pub(super) fn job(sources: &Sources, package: &ChartPackage, release: &ReleaseWi
         // An archive is not inspected, so its `values.schema.json` might make Helm download another schema.
         skips_schemas: package.has_archives,
     };
-    Job { call, files, is_repeat: pass > 0 }
+    Job { call, files, is_repeat: pass == RenderPass::Second }
 }
 
 /// Returns the objects that Helm printed for `release`. `outputs` has the output of each pass.
+///
+/// Adds each document to the sources, with its origins. Fails if the passes printed documents of different structures.
 pub(super) fn read_outputs(
     reader: &mut Reader<'_>,
     package: &ChartPackage,
@@ -98,7 +110,7 @@ fn documents_with_holes(first: &str, second: &str) -> Option<Vec<String>> {
     Some(documents)
 }
 
-/// Adds each of the `documents` to the sources, and its objects to `generated`. Returns the new files, grouped by template.
+/// Adds each of the `documents` to the sources, and its objects and holes to `generated`. Returns the new files by template.
 fn add_documents<'p>(
     reader: &mut Reader<'_>,
     package: &'p ChartPackage,

@@ -49,6 +49,7 @@ impl<'r> RenderTools<'r> {
         outcomes
     }
 
+    /// Takes jobs until the batch is full, and adds the size of their files to `copied_bytes`.
     fn next_batch(&mut self, jobs: &mut impl Iterator<Item = Job>) -> Vec<Job> {
         let (mut batch, mut size) = (Vec::new(), 0);
         while size < FULL_BATCH_BYTES && batch.len() < MAX_JOBS_PER_BATCH {
@@ -98,7 +99,7 @@ mod tests {
         }
     }
 
-    fn job(size: &usize) -> Job {
+    fn job_of_size(size: &usize) -> Job {
         let files = [("a".to_owned(), vec![0; *size])].into();
         Job { call: Call::Kustomize { folder: ".".to_owned() }, files, is_repeat: false }
     }
@@ -106,7 +107,7 @@ mod tests {
     #[test]
     fn large_jobs_come_few_at_a_time_until_the_limit() {
         let printer = Printer { output_size: 1, largest_batch: AtomicUsize::new(0) };
-        let outcomes = RenderTools::new(&printer).run(&[16 * MIB; 200], job);
+        let outcomes = RenderTools::new(&printer).run(&[16 * MIB; 200], job_of_size);
         assert_eq!(printer.largest_batch.into_inner(), 2);
         assert_eq!(outcomes.iter().flatten().count(), 126);
         assert_eq!(
@@ -119,9 +120,9 @@ mod tests {
     fn the_budget_is_for_all_calls_of_a_run() {
         let printer = Printer { output_size: MIB, largest_batch: AtomicUsize::new(0) };
         let mut tools = RenderTools::new(&printer);
-        assert!(tools.run(&[1; 257], job).iter().all(Result::is_ok));
+        assert!(tools.run(&[1; 257], job_of_size).iter().all(Result::is_ok));
         assert_eq!(
-            tools.run(&[1], job),
+            tools.run(&[1], job_of_size),
             [Err("this run has reached its limit of 256 MiB of manifests".to_owned())]
         );
     }

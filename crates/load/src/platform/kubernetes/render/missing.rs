@@ -23,12 +23,14 @@ const MISSING_DEPENDENCY_ERRORS: [&str; 5] =
 
 /// Returns `true` if the chart's only connection to Kafka is a missing dependency on Bitnami's chart, so that Helm is not needed.
 pub(super) fn only_wraps_bitnami(reader: &Reader<'_>, package: &ChartPackage) -> bool {
+    let is_other_kafka_chart =
+        |dependency: &MissingDependency| !dependency.is_read_without_helm() && dependency.is_kafka();
+    let has_template_for_kafka =
+        || package.templates().any(|file| reader.code_contains(file, &KAFKA_SPELLINGS));
+
     package.missing.iter().any(MissingDependency::is_read_without_helm)
-        && package
-            .missing
-            .iter()
-            .all(|dependency| dependency.is_read_without_helm() || !dependency.is_kafka())
-        && !package.templates().any(|file| reader.code_contains(file, &KAFKA_SPELLINGS))
+        && !package.missing.iter().any(is_other_kafka_chart)
+        && !has_template_for_kafka()
 }
 
 /// Returns the template that Helm's error `message` names, if rendering can be retried without that template.
@@ -109,6 +111,9 @@ fn may_provide_value(dependency: &MissingDependency, value_path: &str) -> bool {
 }
 
 /// Records the enabled dependencies and the templates that a release with these `values` was rendered without.
+///
+/// A dependency that is not for Kafka gets a note. One for Kafka is a failure unless it is read without Helm, and so is a skipped
+/// template that mentions Kafka.
 pub(super) fn report_omissions(
     reader: &Reader<'_>,
     package: &ChartPackage,

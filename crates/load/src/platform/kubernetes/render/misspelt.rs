@@ -51,6 +51,7 @@ impl ValuesInTemplates {
         used
     }
 
+    /// Records that a template reads the value that `keys` lead to: each key below its prefix, and the last prefix as a whole.
     fn add_path<'k>(&mut self, keys: impl Iterator<Item = &'k str>) {
         let mut prefix = String::new();
         for key in keys {
@@ -102,7 +103,7 @@ impl ValuesInTemplates {
     }
 }
 
-/// Returns the one of the `read_keys` that `key` in `mapping` is probably a typo of.
+/// Returns the one of the `read_keys` that `key` in `mapping` is probably a typo of, unless the same file sets that key too.
 fn intended_key<'k>(key: &Text, mapping: &YamlValue, read_keys: &'k BTreeSet<String>) -> Option<&'k str> {
     let similar =
         read_keys.iter().take(MAX_COMPARED_KEYS).find(|read_key| is_typo(key.as_str(), read_key))?;

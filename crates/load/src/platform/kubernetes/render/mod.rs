@@ -6,6 +6,7 @@
 mod alignment;
 mod capabilities;
 mod chart;
+mod chart_values;
 mod copy;
 mod embedded_yaml;
 mod helm;
@@ -21,6 +22,7 @@ mod overlay_patches;
 mod package;
 mod plain_yaml;
 mod random;
+mod release;
 mod releases;
 mod rendered_document;
 mod template;
@@ -89,7 +91,7 @@ pub(crate) struct RenderResults {
 }
 
 impl RenderResults {
-    /// Records the inputs and outputs of one overlay or release, and adds its objects to `objects`.
+    /// Records the inputs and outputs of one overlay or release, logs each new input with its comments, and adds the objects to `objects`.
     fn add_generated(
         &mut self,
         reader: &mut Reader<'_>,

@@ -2,8 +2,8 @@
 //!
 //! Includes are expanded, and branches that a simple condition such as `if .Values.enabled` rules out are omitted.
 
+use super::chart_values::ChartValues;
 use super::template::{NamedTemplates, TemplatePart};
-use super::values::ChartValues;
 use crate::shared::prelude::*;
 
 /// Includes that are nested deeper than this are not expanded.
@@ -103,6 +103,7 @@ struct OutlineBuilder<'o, 't> {
     frames: Vec<Frame<'t>>,
     /// Whether the next printed line belongs to the last block.
     continues_block: bool,
+    /// The number of blocks in all documents.
     block_count: usize,
 }
 
@@ -134,6 +135,7 @@ impl<'t> OutlineBuilder<'_, 't> {
             return;
         }
 
+        // An action on a line of its own may print anything. After other text, only `indent`, `nindent` and `toYaml` suggest that.
         let may_print_several_lines =
             last.is_action && (is_alone || contains_any(last.text, &["indent", "toYaml"]));
         if !may_print_several_lines {
@@ -149,6 +151,7 @@ impl<'t> OutlineBuilder<'_, 't> {
         self.add_multiline_action(last, include_depth);
     }
 
+    /// Starts the next YAML document. Block indices are per document, so the open loops forget their starts.
     fn start_document(&mut self) {
         self.documents.push(Vec::new());
         for frame in &mut self.frames {
@@ -208,6 +211,7 @@ impl<'t> OutlineBuilder<'_, 't> {
             && let Some(name) = action.first_string()
             && let Some(body) = self.named_templates.get(name)
         {
+            // The body starts with its `define`, and may stop before the matching `end`, so the frames that it leaves open are closed.
             let frame_count = self.frames.len();
             self.add_lines(body, include_depth + 1);
             self.frames.truncate(frame_count);
@@ -217,6 +221,7 @@ impl<'t> OutlineBuilder<'_, 't> {
         self.continues_block = false;
     }
 
+    /// Appends a block without lines to the current document, with the scopes and the outermost loop of the open frames.
     fn start_block(&mut self, multiline_action: Option<TemplatePart<'t>>) {
         let Some(blocks) = self.documents.last_mut() else { return };
         let next_block = self.frames.iter().find_map(|frame| frame.loop_start).unwrap_or(blocks.len() + 1);
@@ -225,6 +230,7 @@ impl<'t> OutlineBuilder<'_, 't> {
         self.block_count += 1;
     }
 
+    /// Appends `line` to the last block if that continues, and to a new block otherwise.
     fn add_printed_line(&mut self, line: &[TemplatePart<'t>], include_depth: usize) {
         let mut parts = line.to_vec();
         collapse_controls(&mut parts);

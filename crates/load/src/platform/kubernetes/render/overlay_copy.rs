@@ -68,7 +68,8 @@ impl OverlayCopy {
     /// Collects the overlay in `folder`. The caller must check `refusal` before building it.
     pub(super) fn collect(reader: &mut Reader<'_>, folder: &str) -> OverlayCopy {
         let mut overlay = OverlayCopy { folder: folder.to_owned(), ..OverlayCopy::default() };
-        overlay.add_kustomization(reader, folder, 0);
+        let first_resource = 0;
+        overlay.add_kustomization(reader, folder, first_resource);
         overlay
     }
 
@@ -252,6 +253,7 @@ impl OverlayCopy {
             OverlayReference::File | OverlayReference::Patch => {
                 self.add_named_file(reader, entry.slice(), context)?
             }
+            // A base applies only to the resources that it adds, whereas a component also applies to those of its parent.
             OverlayReference::Resource => self.add_resource(reader, entry, self.resources.len(), context)?,
             OverlayReference::Component => {
                 self.add_resource(reader, entry, context.first_resource, context)?
@@ -366,6 +368,7 @@ impl OverlayCopy {
             return self.refuse(format!("{file} names a path that is not relative to it"));
         }
 
+        // The entry of a Secret may be a misplaced password, so it is not quoted.
         let label =
             if context.is_secret { "a file for a Secret" } else { entry.lines().next().unwrap_or("") };
         match kind {
@@ -391,7 +394,7 @@ impl OverlayCopy {
     }
 }
 
-/// Returns `true` if `entry` is inline YAML rather than a path.
+/// Returns `true` if `entry` is inline YAML rather than a path: it has several lines, or is a mapping with a `kind`.
 fn is_inline_yaml(entry: &Text) -> bool {
     entry.as_str().trim().contains('\n')
         || embedded_yaml::parse(entry).iter().any(|document| document.has("kind"))

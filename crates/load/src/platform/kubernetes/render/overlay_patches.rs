@@ -78,6 +78,7 @@ impl PatchSelector {
 }
 
 impl OverlayPatches {
+    /// Reads the `resources` as bases, and what each of the `kustomizations` sets, with generators before patches and transformers.
     pub(super) fn collect(
         reader: &Reader<'_>,
         kustomizations: &[Kustomization],
@@ -105,7 +106,7 @@ impl OverlayPatches {
         overlay
     }
 
-    fn add(
+    fn add_patch(
         &mut self,
         kustomization: &Kustomization,
         selector: PatchSelector,
@@ -124,7 +125,7 @@ impl OverlayPatches {
             for (key, value) in generated_entries(reader, kustomization, generator) {
                 let span = key.span();
                 let data = YamlValue::Map(vec![(key, YamlValue::Scalar(value, None))], span);
-                self.add(
+                self.add_patch(
                     kustomization,
                     PatchSelector::new("ConfigMap", &name_pattern),
                     vec!["data".to_owned()],
@@ -151,7 +152,7 @@ impl OverlayPatches {
         for body in bodies {
             for operation in body.list() {
                 let path = parse_json_pointer(operation.str("path"));
-                self.add(
+                self.add_patch(
                     kustomization,
                     PatchSelector::for_patch(target, &body),
                     path,
@@ -159,7 +160,7 @@ impl OverlayPatches {
                 );
             }
             if !body.entries().is_empty() {
-                self.add(kustomization, PatchSelector::for_patch(target, &body), Vec::new(), body);
+                self.add_patch(kustomization, PatchSelector::for_patch(target, &body), Vec::new(), body);
             }
         }
     }
@@ -169,7 +170,7 @@ impl OverlayPatches {
         let root = &kustomization.root;
         for entry in root.items("replicas") {
             let selector = PatchSelector::new("", entry.str("name"));
-            self.add(
+            self.add_patch(
                 kustomization,
                 selector,
                 parse_json_pointer("/spec/replicas"),
@@ -178,7 +179,7 @@ impl OverlayPatches {
         }
 
         let namespace = root.lookup("namespace").clone();
-        self.add(
+        self.add_patch(
             kustomization,
             PatchSelector::default(),
             parse_json_pointer("/metadata/namespace"),

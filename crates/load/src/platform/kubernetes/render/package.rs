@@ -83,6 +83,9 @@ impl ChartPackage {
         self.add_chart(reader, discovered_paths, &chart)
     }
 
+    /// Adds the files and the folder of `chart`, and its dependencies down to [`MAX_DEPENDENCY_DEPTH`].
+    ///
+    /// Fails on a dependency cycle, on an unreadable template or `values.yaml`, and if [`Self::add_file`] refuses a file.
     fn add_chart(
         &mut self,
         reader: &mut Reader<'_>,
@@ -118,6 +121,7 @@ impl ChartPackage {
         Ok(())
     }
 
+    /// Adds the dependencies of `parent` that are unpacked or local. Those that no archive provides either are recorded in `missing`.
     fn add_dependencies(
         &mut self,
         reader: &mut Reader<'_>,
@@ -185,7 +189,9 @@ impl ChartPackage {
         })
     }
 
-    /// Adds a file. Fails if the package gets too large, or if the file is a schema that Helm may need a download for.
+    /// Adds a file, and updates `size`, `has_archives` and `may_have_random_values`.
+    ///
+    /// Fails if the package gets too large, or if the file is a schema that Helm may need a download for.
     fn add_file(&mut self, reader: &Reader<'_>, copy_path: String, file: FileId) -> Result<(), String> {
         let bytes = reader.sources.file(file).bytes();
         self.size.add(bytes)?;

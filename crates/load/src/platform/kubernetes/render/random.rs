@@ -46,9 +46,9 @@ pub(super) fn with_holes(first: &str, second: &str) -> Option<String> {
 
 /// Returns the spans of all keys and scalar values, in document order.
 fn scalar_spans(document: &str) -> Vec<Span> {
+    let with_comments = false;
     // Only the offsets are used, so any file id will do.
-    let may_have_directive = false;
-    let tree = yaml::parse(FileId(0), &FileContent::utf8(document), may_have_directive);
+    let tree = yaml::parse(FileId(0), &FileContent::utf8(document), with_comments);
     let scalars =
         yaml_fields::all_nodes(&tree).filter(|node| matches!(tree.kind(*node), YamlKind::Scalar(_)));
     let mut spans: Vec<Span> = scalars.map(|node| tree.span(node)).collect();
@@ -106,6 +106,10 @@ mod tests {
         };
         let merged = with_holes(&document("aQx==", "x\n  y"), &document("aZx==", "z")).unwrap();
         assert_eq!(merged.replace(HOLE, "?"), "id: \"?\"\nfile: |\n  a=1\n  b=?;\nkey: ?\nport: 9092\n");
+    }
+
+    #[test]
+    fn documents_with_different_numbers_of_scalars_cannot_be_merged() {
         assert_eq!(with_holes("a: 1\n", "a: 1\nb: 2\n"), None);
     }
 }

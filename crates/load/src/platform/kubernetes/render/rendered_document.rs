@@ -1,7 +1,7 @@
 //! A YAML document that Helm printed, split into lines so that they can be compared with its template.
 
+use super::chart_values::ChartValues;
 use super::template::NamedTemplates;
-use super::values::ChartValues;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 

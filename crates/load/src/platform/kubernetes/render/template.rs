@@ -51,23 +51,8 @@ pub(super) fn parse_lines(file: FileId, text: &str) -> TemplateLines<'_> {
     while let Some(rest) = text.get(offset..)
         && !rest.is_empty()
     {
-        let is_action = rest.starts_with("{{");
-        let token = if is_action { leading_action(rest) } else { leading_literal(rest) };
-        let part_text = if is_action {
-            token.trim_matches(['{', '}', '-']).trim()
-        } else if token.ends_with('\n') {
-            token.trim_end()
-        } else {
-            token
-        };
-        if !part_text.is_empty() {
-            let length = if is_action { token.len() } else { part_text.len() };
-            line.push(TemplatePart {
-                text: part_text,
-                span: Span::new(file, offset..offset + length),
-                is_action,
-            });
-        }
+        let token = if rest.starts_with("{{") { leading_action(rest) } else { leading_literal(rest) };
+        line.extend(parse_token(file, offset, token));
 
         offset += token.len();
         if token.ends_with('\n') || offset == text.len() {
@@ -75,6 +60,26 @@ pub(super) fn parse_lines(file: FileId, text: &str) -> TemplateLines<'_> {
         }
     }
     lines
+}
+
+/// Returns the part for the action or literal text `token`, which starts at `offset` in `file`, unless it has no content.
+///
+/// The span of an action includes its braces. Literal text at the end of a line loses its trailing whitespace.
+fn parse_token(file: FileId, offset: usize, token: &str) -> Option<TemplatePart<'_>> {
+    let is_action = token.starts_with("{{");
+    let text = if is_action {
+        token.trim_matches(['{', '}', '-']).trim()
+    } else if token.ends_with('\n') {
+        token.trim_end()
+    } else {
+        token
+    };
+    if text.is_empty() {
+        return None;
+    }
+
+    let length = if is_action { token.len() } else { text.len() };
+    Some(TemplatePart { text, span: Span::new(file, offset..offset + length), is_action })
 }
 
 /// Returns the action that `text` starts with, including its braces, or all of `text` if the action is never closed.

@@ -5,11 +5,11 @@ use std::ops::Range;
 
 use super::super::objects::GeneratedObjects;
 use super::alignment::{self, LineAlignment, LineInBlock};
+use super::chart_values::ChartValues;
 use super::outline::{self, TemplateBlock};
 use super::package::{ChartPackage, TemplateInChart};
-use super::releases::ReleaseWithFiles;
+use super::release::ReleaseWithFiles;
 use super::rendered_document::{RenderedDocument, unquoted};
-use super::values::ChartValues;
 use super::{template, trace_helper, trace_values};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;

@@ -1,8 +1,8 @@
 //! Traces text that a helper (a named template) computes, as in `value: {{ include "kafka.voters" . }}`.
 
+use super::chart_values::ChartValues;
 use super::template::{NamedTemplates, TemplatePart};
 use super::trace_values::{exactly_one, origin_through};
-use super::values::ChartValues;
 use crate::shared::prelude::*;
 use kraftlint_reading::source::render::RenderedOrigin;
 

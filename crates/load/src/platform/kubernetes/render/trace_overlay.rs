@@ -40,6 +40,7 @@ fn object_layers<'p>(
     let mut layers =
         Vec::from_iter(definition.map(|value| Layer { remaining_path: &[], value, is_certain: true }));
     for patch in &overlay.patches {
+        // An object without a base, such as a generated ConfigMap, may be in the scope of any patch.
         let is_in_scope = resource_indices.is_empty()
             || resource_indices.iter().any(|index| patch.resource_indices.contains(index));
         if is_in_scope && patch.selector.matches(object.kind.as_str(), &names) {
@@ -82,16 +83,16 @@ impl<'p> FieldTracer<'p> {
 
     fn trace_scalar(&mut self, key: &str, built: &Text, layers: &[Layer<'p>]) {
         let Some(source) = self.find_scalar_source(key, built, layers) else {
-            self.add(built.place(), Span::new(self.overlay_file, 0..0));
+            self.add_origin(built.place(), Span::new(self.overlay_file, 0..0));
             return;
         };
-        self.add(built.place(), source.span());
+        self.add_origin(built.place(), source.span());
 
         // Each line of an unchanged text, such as a properties file in a ConfigMap, also gets its own origin.
         if source.as_str() == built.as_str() {
             for (built_line, source_line) in built.slice().split(b'\n').zip(source.slice().split(b'\n')) {
                 if !built_line.is_empty() {
-                    self.add(built_line.span(), source_line.span());
+                    self.add_origin(built_line.span(), source_line.span());
                 }
             }
         }
@@ -99,8 +100,9 @@ impl<'p> FieldTracer<'p> {
 
     fn trace_list(&mut self, key: &str, items: &[YamlValue], span: Span, layers: &[Layer<'p>]) {
         if let Some(source) = current_layers(layers).find_map(|layer| layer.value.place()) {
+            // Only the start of the list is traced here, because its items may come from other layers.
             let first_byte = Span { end: span.start + 1, ..span };
-            self.add(first_byte, source);
+            self.add_origin(first_byte, source);
         }
         for (index, item) in items.iter().enumerate() {
             let item_layers: Vec<_> =
@@ -122,7 +124,7 @@ impl<'p> FieldTracer<'p> {
                 .and_then(|layer| layer.value.place()),
         };
         if let Some(source) = source {
-            self.add(key.place(), source);
+            self.add_origin(key.place(), source);
         }
         self.trace(key.as_str(), value, &value_layers);
     }
@@ -136,6 +138,7 @@ impl<'p> FieldTracer<'p> {
             // A patch only repeats these keys to identify its target.
             [first, ..] if matches!(key, "name" | "kind" | "apiVersion") => first.value.scalar(),
             [only] => only.value.scalar(),
+            // Of several layers with this value, the last one wins, provided that it is known to apply.
             [.., last] if last.is_certain => last.value.scalar(),
             [] if key == "image" => self.find_image_override(built),
             // A `name`, or a reference such as `serviceName`, may have gained a prefix or a suffix. `ame` matches either case.
@@ -153,7 +156,7 @@ impl<'p> FieldTracer<'p> {
         exactly_one(self.image_overrides.iter().filter(|text| [name, tag].contains(&text.as_str())))
     }
 
-    fn add(&mut self, rendered: Span, source: Span) {
+    fn add_origin(&mut self, rendered: Span, source: Span) {
         self.origins.push(RenderedOrigin { rendered, source, use_in_template: None });
     }
 }
@@ -202,6 +205,7 @@ impl<'p> Layer<'p> {
                     None
                 }
             }
+            // Other patches may have moved the item, so a different index only makes the layer uncertain.
             [patched_index, remaining_path @ ..] => {
                 let is_certain = self.is_certain && patched_index.parse() == Ok(index);
                 Some(Layer { remaining_path, is_certain, ..self })

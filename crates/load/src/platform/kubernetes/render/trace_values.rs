@@ -1,9 +1,9 @@
 //! Finds the keys and scalars in a chart's values that an action printed. Ambiguous output gets no origin.
 
+use super::chart_values::ValuesLeaf;
 use super::outline::TemplateBlock;
 use super::rendered_document::{RenderedDocument, split_key_value, unquoted, without_list_dash};
 use super::template::TemplatePart;
-use super::values::ValuesLeaf;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_reading::source::render::RenderedOrigin;
@@ -19,10 +19,10 @@ pub(super) fn action_origins(
     scopes: &[&str],
 ) -> Vec<RenderedOrigin> {
     let paths: Vec<&str> = action.value_paths().collect();
-    let prints_dot_or_variable = action.text.starts_with(['.', '$'])
-        && paths.is_empty()
-        && !action.text.contains(".Release")
-        && !action.text.contains(".Chart");
+    // `.Release.Name` and `$.Chart.Version` start like a field of `.` or of a variable, but do not come from the values.
+    let names_built_in_object = || action.text.contains(".Release") || action.text.contains(".Chart");
+    let prints_dot_or_variable =
+        action.text.starts_with(['.', '$']) && paths.is_empty() && !names_built_in_object();
     let field = accessed_field(action.text);
     let printed =
         PrintedAction { document, line_index, action, output, scopes, paths, prints_dot_or_variable, field };
@@ -64,6 +64,7 @@ impl<'a> PrintedAction<'a> {
         exactly_one(leaves.iter().filter(|leaf| self.refers_to(leaf)))
     }
 
+    /// Returns `true` if the action names the path of `leaf`, or reaches it through an enclosing `range` or `with`.
     fn refers_to(&self, leaf: &ValuesLeaf<'_>) -> bool {
         if self.paths.iter().any(|path| leaf.position.is_at(path)) {
             return true;
@@ -133,6 +134,7 @@ impl<'a> PrintedAction<'a> {
             }
         }
 
+        // The whole output only stands for the list if it has several items, and each of them was traced.
         if let [path] = self.paths.as_slice()
             && origins.len() > 1
             && origins.len() == self.output.split(b',').count()

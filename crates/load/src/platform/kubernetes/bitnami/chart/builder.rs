@@ -1,8 +1,9 @@
 //! The parts that several of the chart's objects share: metadata, labels, variables and the image.
 
 use super::super::super::installs::tree::{self, map, scalar};
+use super::super::role::ChartRole;
 use super::super::texts::generated_text;
-use super::super::values::{BitnamiValues, ChartRole};
+use super::super::values::BitnamiValues;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 

@@ -3,8 +3,9 @@
 use super::super::super::installs::tree::{map, scalar};
 use super::super::init::CONFIG_FILE;
 use super::super::listeners::ChartListener;
+use super::super::role::ChartRole;
 use super::super::texts::generated_text;
-use super::super::values::{BitnamiValues, ChartRole, is_blank};
+use super::super::values::{BitnamiValues, is_blank};
 use super::builder::{ChartObjectBuilder, env_entry};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
@@ -13,6 +14,7 @@ use kraftlint_knowledge::image::{Family, of_family};
 
 const CLUSTER_ID_VARIABLE: &str = "KAFKA_KRAFT_CLUSTER_ID";
 
+/// Returns the main container of the pods of `role`.
 pub(super) fn kafka_container(builder: &ChartObjectBuilder<'_>, role: ChartRole) -> YamlValue {
     let values = builder.values;
     let container = [
@@ -38,6 +40,7 @@ fn command_override(values: &BitnamiValues<'_>, role: ChartRole, key: &str) -> Y
     if !is_blank(words) && values.has_roles() { words.clone() } else { YamlValue::Missing }
 }
 
+/// Returns the container's `env`: the variables that the chart sets, followed by the user's `extraEnvVars`.
 fn env(builder: &ChartObjectBuilder<'_>, role: ChartRole) -> YamlValue {
     let values = builder.values;
     let heap_options = values.non_empty(&role.path("heapOpts")).unwrap_or_else(|| values.text("heapOpts"));
@@ -156,6 +159,7 @@ fn memory_limit(values: &BitnamiValues<'_>, role: ChartRole) -> YamlValue {
     }
 }
 
+/// Returns the mounts of the data volume and of `server.properties`, followed by the user's `extraVolumeMounts`.
 fn volume_mounts(builder: &ChartObjectBuilder<'_>, role: ChartRole) -> YamlValue {
     let mount = |name: &str, path: YamlValue| {
         map(builder.anchor, [("name", builder.literal(name)), ("mountPath", path)])

@@ -1,15 +1,17 @@
 //! The chart's init container, reduced to the inputs from which [`super::super::init`] completes `server.properties`.
 
 use super::super::super::installs::tree::{map, scalar};
-use super::super::texts::join_list_items;
-use super::super::values::{BitnamiValues, ChartRole};
+use super::super::role::ChartRole;
+use super::super::texts::{generated_text, join_list_items};
+use super::super::values::BitnamiValues;
 use super::builder::{ChartObjectBuilder, env_entry};
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 
+/// Returns the `prepare-config` container for the pods of `role`.
 pub(super) fn init_container(builder: &ChartObjectBuilder<'_>, role: ChartRole) -> YamlValue {
     let values = builder.values;
-    let namespace = values.generated(values.namespace().as_deref().unwrap_or("default"), "");
+    let namespace = generated_text(values.namespace().as_deref().unwrap_or("default"), builder.anchor);
     let mut variables = vec![
         env_entry("KAFKA_MIN_ID", values.text(&role.path("minId"))),
         env_entry("CLUSTER_DOMAIN", values.text("clusterDomain")),
@@ -76,12 +78,14 @@ impl ExternalAddresses {
             }
             "NodePort" if has_auto_discovery => Self { host, ..Self::default() },
             "NodePort" => {
+                // `useHostIPs` takes precedence over `externalIPs`, and `nodePorts` over the port of the Service.
                 let host_list = list("externalIPs")
                     .filter(|_| !values.is_enabled(&role.external_service_path("useHostIPs")));
                 let port_list = list("nodePorts");
                 let port = if port_list.is_some() { None } else { port };
                 Self { host, host_list, port, port_list, port_autoincrement: None }
             }
+            // From chart version 32 on, the pods may have a host each. Otherwise they share one, and differ in their ports.
             "ClusterIP" if values.has_kafka_4() && list("loadBalancerNames").is_some() => {
                 Self { host_list: list("loadBalancerNames"), port, ..Self::default() }
             }

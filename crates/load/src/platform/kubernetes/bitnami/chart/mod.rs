@@ -10,9 +10,10 @@ mod services;
 mod stateful_set;
 
 use super::super::installs::tree::{map, scalar};
+use super::role::ChartRole;
 use super::settings;
 use super::texts::generated_text;
-use super::values::{BitnamiValues, ChartRole};
+use super::values::BitnamiValues;
 use crate::shared::prelude::*;
 use crate::shared::yaml::value::YamlValue;
 use builder::ChartObjectBuilder;

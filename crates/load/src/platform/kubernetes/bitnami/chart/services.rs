@@ -2,8 +2,8 @@
 
 use super::super::super::installs::tree::{self, map, scalar};
 use super::super::listeners::ChartListenerPurpose;
+use super::super::role::ChartRole;
 use super::super::texts::generated_text;
-use super::super::values::ChartRole;
 use super::builder::ChartObjectBuilder;
 use crate::shared::yaml::value::YamlValue;
 use kraftlint_knowledge::kubernetes::POD_NAME_LABEL;
@@ -39,6 +39,7 @@ pub(super) fn client_service(builder: &ChartObjectBuilder<'_>) -> YamlValue {
 /// Returns the Service that gives each pod of `role` its DNS name.
 pub(super) fn headless_service(builder: &ChartObjectBuilder<'_>, role: ChartRole) -> YamlValue {
     let values = builder.values;
+    // From chart version 24 on, pods always get their DNS names before they are ready.
     let publishes_unready_pods =
         values.has_roles() || values.is_enabled("service.headless.publishNotReadyAddresses");
     let body = [
@@ -59,10 +60,12 @@ pub(super) fn external_services(builder: &ChartObjectBuilder<'_>, role: ChartRol
     (0..pod_count).map(|ordinal| external_service(builder, role, ordinal)).collect()
 }
 
+/// Returns the Service that exposes the external listener of the pod with this `ordinal`.
 fn external_service(builder: &ChartObjectBuilder<'_>, role: ChartRole, ordinal: usize) -> YamlValue {
     let values = builder.values;
     let pod_name = format!("{}-{ordinal}", values.stateful_set_name(role));
     let mut selector = builder.selector(Some(role));
+    // `map` splits its keys at each dot that is not escaped.
     let escaped_label = POD_NAME_LABEL.replace('.', "\\.");
     tree::merge(&mut selector, map(builder.anchor, [(&escaped_label, builder.literal(&pod_name))]));
 

@@ -2,8 +2,9 @@
 
 use super::super::super::installs::tree::{self, map, scalar};
 use super::super::init::{CONFIG_MAP_VOLUME, SECRET_CONFIG_VOLUME};
+use super::super::role::ChartRole;
 use super::super::texts::generated_text;
-use super::super::values::{ChartRole, is_blank};
+use super::super::values::is_blank;
 use super::builder::ChartObjectBuilder;
 use super::container::kafka_container;
 use super::init_container::init_container;
@@ -18,6 +19,7 @@ enum Storage {
     Volume(YamlValue),
 }
 
+/// Returns the StatefulSet of `role`. With an autoscaler, its number of replicas is a hole.
 pub(super) fn stateful_set(builder: &ChartObjectBuilder<'_>, role: ChartRole) -> YamlValue {
     let values = builder.values;
     let role_value = |key: &str| builder.value(&role.path(key));
@@ -130,6 +132,7 @@ fn storage(builder: &ChartObjectBuilder<'_>, role: ChartRole, volume_name: &str,
     Storage::ClaimTemplate(map(span, template))
 }
 
+/// Returns the role's `persistentVolumeClaimRetentionPolicy`, or a missing value unless it has `enabled: true`.
 fn claim_retention_policy(builder: &ChartObjectBuilder<'_>, role: ChartRole) -> YamlValue {
     let policy = builder.values.written(&role.path("persistentVolumeClaimRetentionPolicy"));
     if policy.is_true("enabled") { policy.clone() } else { YamlValue::Missing }
