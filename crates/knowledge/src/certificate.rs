@@ -1,6 +1,6 @@
-//! Decides which host names a TLS certificate is valid for.
+//! Decides which host names a TLS certificate is valid for, and recognises the paths of certificates.
 //!
-//! Follows RFC 2818 as Java's `HostnameChecker` does, and uses that class's error messages.
+//! Host name verification follows RFC 2818 as Java's `HostnameChecker` does, and uses that class's error messages.
 
 use kraftlint_reading::source::path;
 use kraftlint_reading::text::Text;

@@ -1,6 +1,8 @@
 //! Recognises misspelt keys in the values of any Helm chart.
 
 /// Returns `true` if the key `written` is a typo for `known`. Short keys are often alike, so fewer edits are allowed for them.
+///
+/// Letter case, `-` and `_` do not count as edits, so `replica_count` is a typo for `replicaCount`.
 pub fn is_typo(written: &str, known: &str) -> bool {
     let max_edits = match known.len() {
         0..5 => 0,

@@ -4,10 +4,8 @@
 pub fn is_near(a: &str, b: &str) -> bool {
     const MAX_TYPOS: usize = 2;
     // The edit distance takes quadratic time. Comparing lengths and letter counts first rules out most texts much faster.
-    if a.is_ascii()
-        && b.is_ascii()
-        && (a.len().abs_diff(b.len()) > MAX_TYPOS || unmatched_letters(a, b) > MAX_TYPOS)
-    {
+    let are_ascii = a.is_ascii() && b.is_ascii();
+    if are_ascii && (a.len().abs_diff(b.len()) > MAX_TYPOS || unmatched_letters(a, b) > MAX_TYPOS) {
         return false;
     }
     distance(a, b) <= MAX_TYPOS
@@ -29,20 +27,26 @@ pub(crate) fn distance(a: &str, b: &str) -> usize {
 
 /// Returns `true` if one host name is a typo for the other. `kafka1` and `kafka2` are different hosts, as are `kafka-a` and `kafka-b`.
 pub fn is_host_typo(a: &str, b: &str) -> bool {
+    // The first two tests are cheap, and rule out most names before the edit distance is computed.
+    let is_one_edit_apart = a.len().abs_diff(b.len()) < 2 && is_near(a, b) && strsim::osa_distance(a, b) == 1;
+    if !is_one_edit_apart {
+        return false;
+    }
+
     let without_digits = |name: &str| name.replace(|c: char| c.is_ascii_digit(), "");
-    let only_last_differs = || a.len() == b.len() && a.bytes().rev().skip(1).eq(b.bytes().rev().skip(1));
-    a.len().abs_diff(b.len()) < 2
-        && is_near(a, b)
-        && strsim::osa_distance(a, b) == 1
-        && without_digits(a) != without_digits(b)
-        && !only_last_differs()
+    let only_digits_differ = without_digits(a) == without_digits(b);
+    let only_last_differs = a.len() == b.len() && a.bytes().rev().skip(1).eq(b.bytes().rev().skip(1));
+    !only_digits_differ && !only_last_differs
 }
 
 /// Returns the word of which `typed` is a misspelling. `known` has the candidates, separated by spaces.
+///
+/// Returns `None` if `typed` is itself a candidate, or is too short to judge. A difference in letter case does not count as an edit.
 pub fn intended_word<'k>(typed: &str, known: &'k str) -> Option<&'k str> {
     // Below this length, two edits often give a different word, so only one is allowed.
     const LONG_WORD: usize = 12;
-    if typed.len() < 3 || known.split(' ').any(|word| word == typed) {
+    const SHORTEST_WORD: usize = 3;
+    if typed.len() < SHORTEST_WORD || known.split(' ').any(|word| word == typed) {
         return None;
     }
 

@@ -1,4 +1,5 @@
-//! The keys that at least one version of the chart has, in the sections of the values that matter for Kafka.
+//! The keys that at least one version of the chart has, in the sections of the values that matter for Kafka. They are used
+//! to recognise a misspelt key, and a dotted path that is written as one key.
 
 use crate::kafka::catalog::{self, ConfigScope};
 
@@ -121,6 +122,10 @@ pub fn keys_below(path: &str) -> impl Iterator<Item = &'static str> + use<> {
     section.map_or("", |(_, keys)| keys).split_whitespace()
 }
 
+fn is_listed_section(path: &str) -> bool {
+    keys_below(path).next().is_some()
+}
+
 /// Returns the key that was meant, if the last key in `path` is a typo.
 pub fn intended_key(path: &str) -> Option<&'static str> {
     let (section, key) = path.rsplit_once('.').unwrap_or(("", path));
@@ -134,18 +139,18 @@ pub fn intended_key(path: &str) -> Option<&'static str> {
 ///
 /// That syntax only works after `--set`. Labels and Kafka settings also have dots, but are not such paths.
 pub fn is_path_as_key(section: &str, key: &str) -> bool {
-    if !key.contains('.')
-        || keys_below(section).next().is_none()
-        || !catalog::defs(ConfigScope::Server, key).is_empty()
-    {
+    if !key.contains('.') || !is_listed_section(section) {
+        return false;
+    }
+    let is_kafka_setting = !catalog::defs(ConfigScope::Server, key).is_empty();
+    if is_kafka_setting {
         return false;
     }
 
     let mut path = section.to_owned();
     for step in key.split('.').filter(|step| !step.is_empty()) {
         // Below a section that is not listed, any key is plausible.
-        let is_listed_section = keys_below(&path).next().is_some();
-        if is_listed_section && !keys_below(&path).any(|known| known == step) {
+        if is_listed_section(&path) && !keys_below(&path).any(|known| known == step) {
             return false;
         }
         path = if path.is_empty() { step.to_owned() } else { format!("{path}.{step}") };

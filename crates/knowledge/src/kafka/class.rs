@@ -93,14 +93,9 @@ pub fn is_misspelt(name: &str) -> bool {
 /// another package of Kafka or Java. Shaded copies of Kafka's classes have longer names, so they do not match.
 pub fn intended_class(name: &str) -> Option<&'static str> {
     let (package, class) = name.rsplit_once('.')?;
-    let is_builtin_login_module = class.ends_with("LoginModule")
-        && ["org.apache.kafka.", "com.sun.security."].iter().any(|prefix| package.starts_with(prefix));
     for plugin in catalog::classes() {
         if let Some(plugin_package) = plugin.strip_suffix(class).and_then(|rest| rest.strip_suffix('.'))
-            && plugin_package != package
-            && (is_builtin_login_module
-                || is_shortened_security_package(package, plugin_package)
-                || spelling::is_near(plugin_package, package))
+            && is_mistaken_package(class, package, plugin_package)
         {
             return Some(plugin);
         }
@@ -113,6 +108,19 @@ pub fn intended_class(name: &str) -> Option<&'static str> {
         }
     }
     None
+}
+
+/// Returns `true` if `package` was written by mistake for `plugin_package`, which has a plugin named `class`.
+fn is_mistaken_package(class: &str, package: &str, plugin_package: &str) -> bool {
+    if package == plugin_package {
+        return false;
+    }
+    // A login module in a package of Kafka or the JDK is not the user's class, however much the packages differ.
+    let is_builtin_login_module = class.ends_with("LoginModule")
+        && ["org.apache.kafka.", "com.sun.security."].iter().any(|prefix| package.starts_with(prefix));
+    is_builtin_login_module
+        || is_shortened_security_package(package, plugin_package)
+        || spelling::is_near(plugin_package, package)
 }
 
 /// Returns `true` if `package` is a security package whose segments all occur in `full_package`, in the same order.

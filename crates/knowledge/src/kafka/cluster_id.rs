@@ -1,4 +1,5 @@
-//! Cluster ids: where a node gets its id, what `kafka-storage format` accepts, and what it writes.
+//! Cluster ids: where a node gets its id, what `kafka-storage format` accepts, and what it writes. Also derives a valid id from
+//! other text.
 //!
 //! Up to 3.6, the id must be a 16-byte UUID in URL-safe base64, and is written in canonical form; since 3.7,
 //! any string is written unchanged (`StorageTool`, `Uuid.fromString`).

@@ -56,8 +56,8 @@ fn parse_hex(text: &str) -> Option<f64> {
         number += unit * f64::from(digit.to_digit(16)?);
     }
 
+    // The digits were checked above, so parsing only fails if the power overflows an `i32`.
     let saturated = if power.starts_with('-') { -MAX_EXPONENT } else { MAX_EXPONENT };
-    Some(
-        number * f64::powi(2.0, power.parse::<i32>().unwrap_or(saturated).clamp(-MAX_EXPONENT, MAX_EXPONENT)),
-    )
+    let exponent = power.parse::<i32>().unwrap_or(saturated).clamp(-MAX_EXPONENT, MAX_EXPONENT);
+    Some(number * f64::powi(2.0, exponent))
 }

@@ -5,6 +5,9 @@ pub fn is_not_negative(text: &str) -> bool {
     parse_nanoseconds(text).is_some_and(|nanoseconds| nanoseconds >= 0)
 }
 
+/// The precision of a duration is one nanosecond.
+const MAX_FRACTION_DIGITS: usize = 9;
+
 /// The part of a duration after `T`.
 #[derive(Default)]
 struct TimeSection {
@@ -48,10 +51,10 @@ fn parse_time_section(text: &str) -> Option<TimeSection> {
     let number = rest.strip_suffix('S')?;
     let (integer, fraction) = number.split_once(['.', ',']).unwrap_or((number, ""));
     seconds = seconds.checked_add(parse_integer(integer)?)?;
-    if fraction.len() > 9 || !fraction.bytes().all(|b| b.is_ascii_digit()) {
+    if fraction.len() > MAX_FRACTION_DIGITS || !fraction.bytes().all(|b| b.is_ascii_digit()) {
         return None;
     }
-    let nanoseconds: i128 = format!("{fraction:0<9}").parse().ok()?;
+    let nanoseconds: i128 = format!("{fraction:0<MAX_FRACTION_DIGITS$}").parse().ok()?;
     Some(TimeSection {
         seconds,
         nanoseconds: if integer.starts_with('-') { -nanoseconds } else { nanoseconds },
@@ -85,12 +88,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reads_what_java_reads() {
-        for text in
-            ["PT1H", "P1D", "P1DT1H1M1.5S", "pt1h", "PT0S", "+PT1H", "PT-1H+61M", "-PT-1H", "PT1,5S", "PT.5S"]
+    fn accepts_zero_and_positive_durations() {
+        for text in ["PT1H", "P1D", "P1DT1H1M1.5S", "pt1h", "PT0S", "+PT1H", "PT-1H+61M", "-PT-1H", "PT1,5S"]
         {
-            assert_eq!(is_not_negative(text), text != "PT.5S", "{text}");
+            assert!(is_not_negative(text), "{text}");
         }
+    }
+
+    #[test]
+    fn rejects_malformed_and_negative_durations() {
         for text in [
             "",
             "P",
@@ -98,6 +104,7 @@ mod tests {
             "P1DT",
             "P1Y",
             "P1W",
+            "PT.5S",
             "PT1.5H",
             "-PT1H",
             "PT-1H",

@@ -2,8 +2,6 @@
 //! `KAFKA_VERSION=3.9.1`.
 //!
 //! Also has quick tests for whether a text is about Kafka at all.
-//!
-//! For image tags, see `image`: each image family has its own numbers.
 
 use std::ops::Range;
 
@@ -99,9 +97,13 @@ fn is_assignment(text: &str, start: usize, end: usize) -> bool {
     let before = before.trim_end_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
     let after = text.get(end..).unwrap_or("");
     if before.ends_with("${") {
+        // In braces, only an operator such as `:-`, `-` or `=` supplies a value.
         return after.starts_with([':', '-', '=']);
     }
-    !before.ends_with('$') && !after.trim_start().starts_with("==") && !after.trim_start().starts_with('!')
+    let is_expanded = before.ends_with('$');
+    let operator = after.trim_start();
+    let is_compared = operator.starts_with("==") || operator.starts_with('!');
+    !is_expanded && !is_compared
 }
 
 /// Finds the version after a variable's name: `=3.9.1`, `: "2.13-3.9.1"` or `:-3.9.1`.
@@ -136,11 +138,28 @@ pub fn contains_kafka(text: &str) -> bool {
 
 /// Returns `true` if `text` names Kafka or one of its central settings. NUL bytes between the letters are skipped.
 pub fn mentions_kafka_or_its_settings(text: &str) -> bool {
-    const WORDS: &str = "kafka confluentinc process.roles process_roles node.id broker.id broker.rack listeners= \
-        listener.name plaintext:// \
-        controller.quorum log.dirs bootstrap.servers bootstrap-server bootstrap_servers .bytes max.request.size sasl.";
+    const WORDS: &[&str] = &[
+        "kafka",
+        "confluentinc",
+        "process.roles",
+        "process_roles",
+        "node.id",
+        "broker.id",
+        "broker.rack",
+        "listeners=",
+        "listener.name",
+        "plaintext://",
+        "controller.quorum",
+        "log.dirs",
+        "bootstrap.servers",
+        "bootstrap-server",
+        "bootstrap_servers",
+        ".bytes",
+        "max.request.size",
+        "sasl.",
+    ];
     let text = text.replace('\0', "").to_ascii_lowercase();
-    WORDS.split(' ').any(|word| text.contains(word))
+    WORDS.iter().any(|word| text.contains(word))
 }
 
 #[cfg(test)]

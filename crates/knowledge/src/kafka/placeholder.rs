@@ -14,7 +14,7 @@ pub fn has_placeholder(text: &str) -> bool {
     has_empty_value || find(text).is_some()
 }
 
-/// Returns `true` if the whole value was redacted before the file was shared: `XXXXXXXX`, `changeme` or `<cluster id>`.
+/// Returns `true` if the whole value was redacted before the file was shared: `XXXXXXXX`, `changeme`, `<cluster id>` or `{id}`.
 pub fn is_redacted(text: &str) -> bool {
     let mut characters = text.chars();
     let first = characters.next();
@@ -119,9 +119,9 @@ fn is_description(inside: &str) -> bool {
     // Kafka itself resolves `${file:/run/secrets/kafka:password}`.
     let is_provider_reference =
         inside.split_once(':').is_some_and(|(name, _)| provider::is_common_name(name));
-    inside.chars().any(char::is_alphabetic)
-        && !is_provider_reference
-        && !inside.contains(['=', ';', '"', '\'', '\n'])
+    // The brackets may belong to a literal value, as in the JAAS option `password="b<c=d>";`.
+    let has_syntax = inside.contains(['=', ';', '"', '\'', '\n']);
+    inside.chars().any(char::is_alphabetic) && !is_provider_reference && !has_syntax
 }
 
 /// The lower-case beginnings of words that prompt the reader to fill in a value.
@@ -197,6 +197,10 @@ mod tests {
         ] {
             assert!(has_placeholder(text), "{text}");
         }
+    }
+
+    #[test]
+    fn literal_values_are_not_placeholders() {
         for text in [
             "localhost:9092",
             "",

@@ -13,10 +13,10 @@ pub fn is_secret_key(key: &str) -> bool {
     let name = normalize(key);
     let contains_any = |words: &[&str]| words.iter().any(|w| name.contains(w));
     let ends_with_any = |words: &[&str]| words.iter().any(|w| name.ends_with(w));
-    // In every shell, `PWD` is the working directory.
-    if matches!(name.as_str(), "secrets" | "pwd" | "oldpwd")
-        || ends_with_any(&["_file", "_location", "_path"])
-    {
+    // A bare `secrets` is the name of a section, as in a Compose file.
+    let is_section = name == "secrets";
+    let is_working_directory = matches!(name.as_str(), "pwd" | "oldpwd");
+    if is_section || is_working_directory || ends_with_any(PATH_SUFFIXES) {
         return false;
     }
     // `password.encoder.secret` is a secret, but `password.encoder.iterations` is not.
@@ -25,20 +25,14 @@ pub fn is_secret_key(key: &str) -> bool {
     }
     // Includes misspellings: a typo in the key does not make the value less secret.
     if contains_any(&["passw", "pasw", "passphrase", "secret", "jaas"]) {
+        // `TLS_SECRET_NAME` only identifies a secret that is stored elsewhere.
         return !ends_with_any(&["_secret_name", "_secret_id"]);
     }
     if ends_with_any(HARMLESS_SUFFIXES) {
         return false;
     }
-    contains_any(&["credential", "private_key", "keystore_key", "ssl_key_", "api_key", "apikey"])
-        || contains_any(&[
-            "user_info",
-            "userinfo",
-            "basic_auth",
-            "keystore_certificate_chain",
-            "truststore_certificates",
-        ])
-        || ends_with_any(&["license", "licence", "_bearer", "_registry_auth"])
+    contains_any(CREDENTIAL_SUBSTRINGS)
+        || ends_with_any(CREDENTIAL_SUFFIXES)
         || is_access_key(&name)
         || name.split('_').any(is_secret_word)
 }
@@ -72,6 +66,27 @@ fn normalize(key: &str) -> String {
     }
     name
 }
+
+/// The suffixes of keys whose values are the path of a secret, such as `KAFKA_PASSWORD_FILE`.
+const PATH_SUFFIXES: &[&str] = &["_file", "_location", "_path"];
+
+/// The substrings that mark a key as secret, unless it has one of the [`HARMLESS_SUFFIXES`].
+const CREDENTIAL_SUBSTRINGS: &[&str] = &[
+    "credential",
+    "private_key",
+    "keystore_key",
+    "ssl_key_",
+    "api_key",
+    "apikey",
+    "user_info",
+    "userinfo",
+    "basic_auth",
+    "keystore_certificate_chain",
+    "truststore_certificates",
+];
+
+/// The words that only mark a secret at the end of a key: `confluent.license` is one, but `confluent.license.topic` is not.
+const CREDENTIAL_SUFFIXES: &[&str] = &["license", "licence", "_bearer", "_registry_auth"];
 
 /// The suffixes of keys whose values say how, where or for whom a secret is used, but do not contain the secret.
 const HARMLESS_SUFFIXES: &[&str] = &[
@@ -162,6 +177,7 @@ fn decode_escape(text: &str) -> Option<char> {
 
 /// Returns `false` for keys that [`is_secret_key`] need not check, which is nearly all of them.
 fn may_be_secret(key: &str) -> bool {
+    // An escape or a quote can hide a substring, as in `p\u0061ssword`.
     has_secret_substring(key) || memchr::memchr3(b'\\', b'"', b'\'', key.as_bytes()).is_some()
 }
 
@@ -209,6 +225,10 @@ mod tests {
         ] {
             assert!(is_secret_key(key), "{key}");
         }
+    }
+
+    #[test]
+    fn harmless_keys_are_not_secret() {
         for key in [
             "key.serializer",
             ":!\\u00k",

@@ -29,9 +29,13 @@ fn is_variable(value: &str) -> bool {
 /// not one: `PW:-hush` in Compose, `PW:hush` in Spring.
 fn is_provider_reference(reference: &str) -> bool {
     let Some((provider, path)) = reference.split_once(':') else { return false };
-    !provider.is_empty()
-        && provider.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit())
-        && !is_secret_key(provider)
-        && !path.starts_with(['-', '+', '?', '='])
-        && !path.contains(['$', '{', '}'])
+    let is_provider_name =
+        !provider.is_empty() && provider.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit());
+    // In `password:hush`, the text after the colon is a Spring default, and so the secret itself.
+    if !is_provider_name || is_secret_key(provider) {
+        return false;
+    }
+    let has_shell_operator = path.starts_with(['-', '+', '?', '=']);
+    let has_nested_variable = path.contains(['$', '{', '}']);
+    !has_shell_operator && !has_nested_variable
 }

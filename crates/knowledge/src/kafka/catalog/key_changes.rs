@@ -127,6 +127,10 @@ mod tests {
         assert_eq!(key_changes(ConfigScope::Topic, "zookeeper.connect").count(), 0);
         let renamed = key_changes(ConfigScope::Server, "broker.id").find_map(KeyChange::new_name);
         assert_eq!(renamed, Some("node.id"));
+    }
+
+    #[test]
+    fn some_keys_are_only_deprecated_in_kraft() {
         let deprecated = |key, in_kraft| deprecated_in(ConfigScope::Server, key, in_kraft) != 0;
         assert!(deprecated("inter.broker.protocol.version", true));
         assert!(!deprecated("inter.broker.protocol.version", false));
@@ -151,7 +155,11 @@ mod tests {
                 _ => assert_eq!(change.releases & !known, 0, "{}", change.key),
             }
         }
-        // The table also covers every key that was removed.
+    }
+
+    #[test]
+    fn key_changes_cover_every_removed_key() {
+        let newest = 1 << (RELEASES.len() - 1);
         for scope in ConfigScope::ALL {
             for key in keys(scope).filter(|key| known_in(scope, key) & newest == 0) {
                 let internal = defs(scope, key).iter().all(|def| def.internal);

@@ -1,5 +1,6 @@
 //! What each supported Kafka release knows about configuration: keys, types, defaults and validators, with one
-//! row for each distinct definition.
+//! row for each distinct definition. Also lists the keys that can change without a restart, the server key behind each topic key, and
+//! the classes that a setting may name.
 //!
 //! Sources: `catalog/configs.tsv`, `classes.tsv` and `dynamic.tsv`, exported from the jars by `oracle/kafka`;
 //! `extra.tsv` and `key-changes.tsv` beside them, maintained by hand. `build.rs` turns them into static
@@ -262,6 +263,7 @@ pub fn server_key_for_topic_key(topic_key: &str) -> Option<&'static str> {
 #[derive(Clone, Copy, Debug)]
 pub struct KafkaClass {
     name: TableStr,
+    /// What the class can be used as, separated by commas.
     kinds: TableStr,
     /// The releases whose jars contain the class: bit i is for `RELEASES[i]`.
     pub releases: u64,

@@ -49,11 +49,8 @@ const MAX_WORDS: usize = 16;
 /// extra or in the wrong place. Returns `None` if one of the scopes knows `name` in any release, if no key is close enough,
 /// if the same mistake in the words fits several keys, or if the nearest key has another unit.
 pub fn nearest(scopes: &[ConfigScope], name: &str, releases: u64) -> Option<NearestKey> {
-    if name.is_empty()
-        || name.len() > LONGEST_NAME
-        || !name.is_ascii()
-        || scopes.iter().any(|&s| !defs(s, name).is_empty())
-    {
+    let may_be_key = !name.is_empty() && name.len() <= LONGEST_NAME && name.is_ascii();
+    if !may_be_key || scopes.iter().any(|&scope| !defs(scope, name).is_empty()) {
         return None;
     }
     let lower = name.to_ascii_lowercase();
@@ -133,6 +130,7 @@ fn nearest_by_letters(scopes: &[ConfigScope], typed: &str, bag: u64, releases: u
     let mut best: Option<(LetterDistance, NearestKey)> = None;
     for entry in NAMES {
         // The length and the letter bag rule out most keys before the edit distance is computed.
+        // One edit changes at most two bits of the bag.
         if usize::from(entry.lower.length).abs_diff(typed.len()) > max_edits
             || (entry.bag ^ bag).count_ones() as usize > 2 * max_edits
         {
@@ -171,9 +169,11 @@ fn is_similar_word(a: &str, b: &str) -> bool {
     }
     let longer = a.len().max(b.len());
     // In a very short word, a wrong letter makes another word: `broker.ip` is not a misspelling of `broker.id`.
-    if longer <= 2 && a.len() == b.len() && letter_bag(a.as_bytes()) != letter_bag(b.as_bytes()) {
+    let are_very_short = longer <= 2 && a.len() == b.len();
+    if are_very_short && letter_bag(a.as_bytes()) != letter_bag(b.as_bytes()) {
         return false;
     }
+    // At most half of the letters may be wrong.
     2 * spelling::distance(a, b) <= longer
 }
 
@@ -279,6 +279,10 @@ fn extra_word_position(short: &[&str], long: &[&str]) -> Option<usize> {
 mod tests {
     use super::*;
     use crate::kafka::catalog::{keys, release_index};
+
+    fn nearest_in_any_release(scopes: &[ConfigScope], name: &str) -> Option<NearestKey> {
+        nearest(scopes, name, all_releases())
+    }
 
     fn meant(name: &str) -> Option<&'static str> {
         nearest(&[ConfigScope::Server], name, all_releases()).map(|nearest| nearest.key)
@@ -410,11 +414,9 @@ mod tests {
     }
 
     #[test]
-    fn case_comes_first_and_known_names_are_no_mistakes() {
-        let all = all_releases();
-        let found = |scopes: &[ConfigScope], name: &str| nearest(scopes, name, all);
+    fn reports_the_scope_and_whether_only_the_case_differs() {
         assert_eq!(
-            found(&[ConfigScope::Server], "Num.Partitions"),
+            nearest_in_any_release(&[ConfigScope::Server], "Num.Partitions"),
             Some(NearestKey {
                 key: "num.partitions",
                 scope: ConfigScope::Server,
@@ -422,11 +424,11 @@ mod tests {
             })
         );
         assert_eq!(
-            found(&[ConfigScope::Server], "zookeeper.clientcnxnsocket").map(|n| n.key),
+            nearest_in_any_release(&[ConfigScope::Server], "zookeeper.clientcnxnsocket").map(|n| n.key),
             Some("zookeeper.clientCnxnSocket")
         );
         assert_eq!(
-            found(&[ConfigScope::Producer, ConfigScope::Consumer], "bootstrap.server"),
+            nearest_in_any_release(&[ConfigScope::Producer, ConfigScope::Consumer], "bootstrap.server"),
             Some(NearestKey {
                 key: "bootstrap.servers",
                 scope: ConfigScope::Producer,
@@ -434,18 +436,31 @@ mod tests {
             })
         );
         assert_eq!(
-            found(&[ConfigScope::Consumer], "Enable.Auto.Commit").map(|n| n.differs_only_in_case),
+            nearest_in_any_release(&[ConfigScope::Consumer], "Enable.Auto.Commit")
+                .map(|n| n.differs_only_in_case),
             Some(true)
         );
+    }
+
+    #[test]
+    fn known_keys_are_not_misspellings() {
         for scope in ConfigScope::ALL {
             for name in keys(scope) {
-                assert_eq!(found(&[scope], name), None, "{name}");
+                assert_eq!(nearest_in_any_release(&[scope], name), None, "{name}");
             }
         }
-        assert_eq!(found(&[], "nod.id"), None);
-        assert_eq!(found(&[ConfigScope::Server], &"a.".repeat(40)), None);
-        assert_eq!(found(&[ConfigScope::Server], &"node.id".repeat(400)), None);
-        assert_eq!(found(&[ConfigScope::Server], "nöde.id"), None);
+    }
+
+    #[test]
+    fn nothing_is_near_without_a_scope() {
+        assert_eq!(nearest_in_any_release(&[], "nod.id"), None);
+    }
+
+    #[test]
+    fn long_and_non_ascii_names_are_skipped() {
+        assert_eq!(nearest_in_any_release(&[ConfigScope::Server], &"a.".repeat(40)), None);
+        assert_eq!(nearest_in_any_release(&[ConfigScope::Server], &"node.id".repeat(400)), None);
+        assert_eq!(nearest_in_any_release(&[ConfigScope::Server], "nöde.id"), None);
     }
 
     #[test]

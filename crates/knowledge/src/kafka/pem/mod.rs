@@ -120,7 +120,8 @@ fn after_label<'t>(text: &'t str, name: &str) -> Option<&'t str> {
     }
     let after_dashes = line.get(label_end..)?.trim_start_matches('-');
     let rest = after_dashes.trim_start_matches(is_space);
-    (rest.len() < after_dashes.len()).then_some(rest)
+    let is_followed_by_space = rest.len() < after_dashes.len();
+    is_followed_by_space.then_some(rest)
 }
 
 fn is_base64_or_space(c: char) -> bool {

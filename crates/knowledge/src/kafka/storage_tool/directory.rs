@@ -62,6 +62,24 @@ struct ParsedMetaProperties<'n> {
     directory_id: Option<StoredId<'n, u128>>,
 }
 
+/// The property that makes a `meta.properties` unreadable.
+#[derive(Clone, Copy)]
+enum UnreadableProperty<'n> {
+    /// Version 1 of the file lacks `node.id` or `cluster.id`.
+    Missing,
+    /// The tool cannot parse this value.
+    Invalid(&'n Text),
+}
+
+impl<'n> UnreadableProperty<'n> {
+    fn value(self) -> Option<&'n Text> {
+        match self {
+            UnreadableProperty::Missing => None,
+            UnreadableProperty::Invalid(text) => Some(text),
+        }
+    }
+}
+
 /// An id in a `meta.properties`, as written and as a number.
 #[derive(Clone, Copy)]
 struct StoredId<'n, N> {
@@ -85,30 +103,35 @@ impl<'n> StoredMetaProperties<'n> {
     /// Parses the file as 3.7 and later do.
     ///
     /// # Errors
-    /// The value that the tool cannot parse, or `None` if a required property is missing.
-    fn parse(&self, directory: FormattedDirectory<'n>) -> Result<ParsedMetaProperties<'n>, Option<&'n Text>> {
+    /// The first property that is missing or that the tool cannot parse.
+    fn parse(
+        &self,
+        directory: FormattedDirectory<'n>,
+    ) -> Result<ParsedMetaProperties<'n>, UnreadableProperty<'n>> {
+        use UnreadableProperty::{Invalid, Missing};
+
         let version = match self.version {
-            Some(text) => java::trim(text.as_str()).parse::<i32>().map_err(|_| Some(text))?,
+            Some(text) => java::trim(text.as_str()).parse::<i32>().map_err(|_| Invalid(text))?,
             None => 0,
         };
         let node_id = match version {
             0 => self.broker_id,
-            1 => Some(self.node_id.ok_or(None)?),
-            _ => return Err(self.version),
+            1 => Some(self.node_id.ok_or(Missing)?),
+            _ => return Err(self.version.map_or(Missing, Invalid)),
         };
         let node_id = match node_id {
             Some(text) => {
-                Some(StoredId { text, number: text.as_str().parse::<i32>().map_err(|_| Some(text))? })
+                Some(StoredId { text, number: text.as_str().parse::<i32>().map_err(|_| Invalid(text))? })
             }
             None => None,
         };
         if version == 1 && self.cluster_id.is_none() {
-            return Err(None);
+            return Err(Missing);
         }
         let directory_id = match self.directory_id {
             Some(text) => Some(StoredId {
                 text,
-                number: cluster_id::parse_uuid(text.as_str()).map_err(|_| Some(text))?,
+                number: cluster_id::parse_uuid(text.as_str()).map_err(|_| Invalid(text))?,
             }),
             None => None,
         };
@@ -127,6 +150,7 @@ pub(super) fn check(command: &FormatCommand<'_>, server: &StorageToolInput<'_>) 
         let first = formatted_directories(&server.directories).next();
         return first.and_then(|(directory, _)| already_formatted(command, directory)).into_iter().collect();
     }
+    // A value that is not fully known may or may not be valid.
     if formatted_directories(&server.directories).any(|(_, stored)| stored.has_hole()) {
         return Vec::new();
     }
@@ -150,7 +174,7 @@ pub(super) fn check(command: &FormatCommand<'_>, server: &StorageToolInput<'_>) 
     if stops_at_unreadable && let Some(&(directory, property)) = unreadable.first() {
         let message = format!("the meta.properties of {} cannot be read", directory.path);
         let help = "Its version must be 0, or 1 with cluster.id and node.id. If it has a directory.id, that must be a base64 UUID.";
-        return vec![directory.error(property, message, help)];
+        return vec![directory.error(property.value(), message, help)];
     }
     parsed.first().and_then(|meta| already_formatted(command, meta.directory)).into_iter().collect()
 }

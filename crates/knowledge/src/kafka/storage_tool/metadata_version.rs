@@ -162,9 +162,8 @@ fn validate(
 ) -> Result<Option<i16>, &'static str> {
     let exists = |level: &i16| levels::has_metadata_level(*level, command.release);
     let level = requested.level.filter(exists).ok_or("is not supported by kafka-storage of this release")?;
-    if level < FIRST_BOOTSTRAP_LEVEL
-        && (command.is_since(FIRST_CHECKING_LEVEL_EARLY) || writes_any_directory(server))
-    {
+    let checks_minimum = || command.is_since(FIRST_CHECKING_LEVEL_EARLY) || writes_any_directory(server);
+    if level < FIRST_BOOTSTRAP_LEVEL && checks_minimum() {
         return Err("is below 3.3, which kafka-storage of 3.3 and later cannot format");
     }
     if levels::is_stable_metadata_level(level, command.release) {

@@ -28,6 +28,7 @@ pub fn may_be_new_value(error: &FormatError, words: &[ShellWord], release: Newer
     let Some(FeatureArgument { name, level: Some(level) }) = feature else {
         return false;
     };
+    // `--feature metadata.version` together with `--release-version` is an error whatever the level is.
     let is_set_twice = name == levels::METADATA && release_version.is_some();
     !is_set_twice && is_new_level(name, level, release.judged_as)
 }

@@ -54,6 +54,7 @@ fn check_initial_controllers(command: &FormatCommand<'_>) -> Option<FormatError>
     ))
 }
 
+/// Rejects `--standalone` on a node that is not a controller, or whose controller listener has an IPv6 address or a port out of range.
 fn check_standalone(command: &FormatCommand<'_>, server: &StorageToolInput<'_>) -> Option<FormatError> {
     let standalone = command.find(&STANDALONE)?;
     if !server.roles?.controller {

@@ -14,7 +14,7 @@ pub struct InitialController<'t> {
     pub id: Option<i32>,
     /// The host and port; `None` if a part of them is unknown.
     pub address: Option<(&'t str, u16)>,
-    /// The directory id, as written.
+    /// The directory id, as written. Empty if an unknown part prevents splitting the entry.
     pub directory: Slice<'t>,
 }
 
@@ -30,6 +30,7 @@ pub fn initial_controllers(
     for entry in value.trim().split(b',').filter(|e| !e.is_empty()).map(Slice::trim) {
         let controller = match parse_entry(entry) {
             Ok(controller) => controller,
+            // A variable may supply the missing parts, as in `1@$CONTROLLER`.
             Err(_) if entry.has_hole() => {
                 InitialController { entry, id: None, address: None, directory: entry.range(0..0) }
             }
@@ -66,17 +67,20 @@ fn parse_entry(entry: Slice<'_>) -> Result<InitialController<'_>, &'static str> 
         .split_once(b':')
         .ok_or("it has no directory id after the port")?;
 
-    if let Some(text) = port.known_str()
-        && !text.parse::<i32>().is_ok_and(|port| u16::try_from(port).is_ok())
-    {
+    let port = port.known_str();
+    if port.is_some_and(|port| !is_valid_port(port)) {
         return Err("its port is not a number from 0 to 65535");
     }
     if let Some(text) = directory.known_str() {
         cluster_id::canonical(text).map_err(|_| "its directory id is not a base64 UUID of 16 bytes")?;
     }
-    let address =
-        rest.range(0..host_end).known_str().zip(port.known_str().and_then(|port| port.parse().ok()));
+    let address = rest.range(0..host_end).known_str().zip(port.and_then(|port| port.parse().ok()));
     Ok(InitialController { entry, id, address, directory })
+}
+
+/// Returns `true` if `text` is a Java `int` from 0 to 65535.
+fn is_valid_port(text: &str) -> bool {
+    text.parse::<i32>().is_ok_and(|port| u16::try_from(port).is_ok())
 }
 
 fn parse_node_id(text: &str) -> Result<i32, &'static str> {
