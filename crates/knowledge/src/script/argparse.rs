@@ -117,6 +117,7 @@ impl ToolGrammar {
         let mut rest = words.iter().peekable();
         while let Some(word) = rest.next() {
             let text = word.text.as_str();
+            // A word that starts with a hole may be any option.
             // A word with several lines is an unclosed quote: the shell stops before it starts the tool.
             if text.starts_with(HOLE) || text.contains('\n') {
                 return Err(Stop::Undetermined);
@@ -232,10 +233,15 @@ impl ToolGrammar {
     fn stop_at_argument_file(&self, word: &ShellWord) -> Result<(), Stop> {
         let text = word.text.as_str();
         let file = text.trim_start_matches('@');
-        if !self.expands_argument_files || file.len() == text.len() || file.is_empty() {
+        let names_file = text.starts_with('@') && !file.is_empty();
+        if !self.expands_argument_files || !names_file {
             return Ok(());
         }
-        Err(if may_exist(file) { Stop::Undetermined } else { Stop::error(word, UsageError::NoFile) })
+        Err(if may_be_argument_file(file) {
+            Stop::Undetermined
+        } else {
+            Stop::error(word, UsageError::NoFile)
+        })
     }
 
     /// Returns the option called `flag`, which may be abbreviated if that is unambiguous.
@@ -262,7 +268,7 @@ impl ToolGrammar {
 
 /// Returns `true` if `name` is plausible for a file with options. Such a file is in a folder or has an extension, and is not called
 /// `host:9093:…` or `name=level`.
-fn may_exist(name: &str) -> bool {
+fn may_be_argument_file(name: &str) -> bool {
     name.contains(['/', '.', HOLE]) && !name.contains([':', '='])
 }
 

@@ -192,14 +192,14 @@ fn edits_of(commands: &[Command], wanted: fn(&FileEffect<'_>) -> bool) -> impl I
     })
 }
 
-/// Converts an `effect` of the last of `commands` to an edit.
+/// Converts an `effect` of the last of `commands` to an edit. Returns `None` for changes to unnamed files on another host.
 fn to_edit(commands: &[Command], effect: FileEffect<'_>) -> Option<ScriptEdit> {
     let command = commands.last()?;
     let certainly_writes = effect.certainly_writes();
     let word_limit = if certainly_writes { MAX_WORDS } else { MAX_WORDS_IF_UNCERTAIN };
     let words = command.words.iter().take(word_limit).map(|word| word.text.clone());
-    let new_edit = |file: Text, reach: AffectedSettings| ScriptEdit {
-        affected_settings: reach,
+    let new_edit = |file: Text, affected_settings: AffectedSettings| ScriptEdit {
+        affected_settings,
         certainly_writes,
         is_conditional: command.is_conditional,
         ..ScriptEdit::new(file, words.clone().collect())
@@ -209,7 +209,7 @@ fn to_edit(commands: &[Command], effect: FileEffect<'_>) -> Option<ScriptEdit> {
         FileEffect::Print { file, appends } => {
             let origin = output_origin(commands);
             let source = origin.as_ref().map(|origin| origin.file);
-            let reach = settings_affected_by_output(commands, origin, appends);
+            let affected_settings = settings_affected_by_output(commands, origin, appends);
             // Only `cat FILE > TARGET` is a plain copy.
             let changes_content = appends || command.program() != "cat" || command.words.len() > 2;
             let is_target = |source: &str| path::normalise(source) == path::normalise(file.as_str());
@@ -219,9 +219,10 @@ fn to_edit(commands: &[Command], effect: FileEffect<'_>) -> Option<ScriptEdit> {
                 source: source.cloned(),
                 changes_content,
                 appends,
-                ..new_edit(file, reach)
+                ..new_edit(file, affected_settings)
             }
         }
+        // The call cannot be simulated from its truncated words.
         FileEffect::Sed(file) if command.words.len() > MAX_WORDS => {
             new_edit(file.clone(), AffectedSettings::All)
         }
@@ -276,6 +277,7 @@ fn output_origin(commands: &[Command]) -> Option<OutputOrigin<'_>> {
     };
     let added_filters = match command.program() {
         "sed" | "envsubst" => vec![command.words.iter().map(|word| word.text.clone()).collect()],
+        // An option such as `-n` would change the content.
         "cat" if arguments.len() == files.len() => Vec::new(),
         "tee" | "curl" | "wget" => Vec::new(),
         _ => return Some(OutputOrigin { file: input.file, filters: None }),

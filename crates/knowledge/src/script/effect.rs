@@ -95,6 +95,7 @@ impl<'c> Invocation<'c> {
         self.options.iter().all(|option| option.chars().skip(1).all(|letter| letters.contains(letter)))
     }
 
+    /// Returns the effects of the program itself, without those of redirections.
     fn effects(&self) -> Vec<FileEffect<'c>> {
         match (self.program, self.operands.as_slice()) {
             ("sed", _) => sed_effects(&SedCall::new(&self.arguments)),
@@ -109,6 +110,7 @@ impl<'c> Invocation<'c> {
             {
                 vec![FileEffect::Copy { source, file: target.clone() }]
             }
+            // With `-t FOLDER`, the last operand is not the target.
             ("cp" | "mv" | "install" | "ln" | "rsync" | "scp", [sources @ .., target])
                 if !self.has_any_argument(&["-t"]) =>
             {
@@ -131,6 +133,7 @@ impl<'c> Invocation<'c> {
             {
                 vec![FileEffect::UnnamedFiles]
             }
+            // A JAR other than Kafka's server is assumed to change at most the property files that it names.
             ("java", operands) if self.has_any_argument(&["-jar"]) && !starts_server(self.command) => {
                 operands.iter().flat_map(|operand| spoil_files_named_in(operand)).collect()
             }
@@ -170,6 +173,7 @@ impl<'c> Invocation<'c> {
                     && !self.arguments.iter().any(|word| word.as_str().contains('>'))
             }
             ("find", _) if !self.has_any_argument(&["-exec", "-execdir", "-fprint", "-fprintf"]) => true,
+            // A bare `xargs` runs `echo`, and the listed programs write no content.
             ("find" | "xargs", operands) => {
                 operands.is_empty() || self.has_any_argument(&["chmod", "chown", "kill", "rm"])
             }
@@ -210,6 +214,7 @@ impl<'c> Invocation<'c> {
         for argument in self.arguments.iter().filter(|argument| !is_sentence(argument.as_str())) {
             effects.extend(spoil_files_named_in(argument));
         }
+        // Property files were handled above. Any other known operand may be a file too.
         for &operand in &self.operands {
             if operand.known_str().is_some_and(|name| !name.contains(".properties") && !is_pattern(name)) {
                 effects.push(FileEffect::Spoil(operand.clone()));
@@ -244,6 +249,8 @@ fn sed_effects<'c>(sed: &SedCall<'c>) -> Vec<FileEffect<'c>> {
 }
 
 /// Returns `true` for a call such as `sed -i 's/\r$//' start.sh`, which can be ignored because the parser accepts both line endings.
+///
+/// A call on a property file is never ignored.
 fn only_converts_line_endings(sed: &SedCall<'_>) -> bool {
     let converts = |script: &Text| matches!(script.as_str().trim_end_matches('g'), r"s/\r$//" | r"s/\r//");
     matches!(*sed.scripts, [script] if converts(script))
@@ -293,6 +300,7 @@ fn spoil_files_named_in<'c>(word: &Text) -> impl Iterator<Item = FileEffect<'c>>
     let parts = word.as_str().split(|c: char| c.is_whitespace() || "=\"'()<>;".contains(c));
     let names = parts.filter(|part| part.ends_with(".properties"));
     names.map(|name| {
+        // A download is saved under the last component of its URL.
         let name = if name.contains("://") { path::file_name(name) } else { name };
         FileEffect::Spoil(Text::decoded(name, word.place()))
     })

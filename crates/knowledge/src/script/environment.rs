@@ -10,7 +10,7 @@ use kraftlint_reading::words::ends_with_any;
 pub(super) struct InheritedVariables {
     /// The value of each variable, or `None` if the value is unknown.
     pub(super) values: HashMap<String, Option<Text>>,
-    /// Whether `values` lists every variable, apart from those that [the system may set](may_be_given).
+    /// Whether `values` lists every variable, apart from those that [the system may set](may_be_set_by_system).
     pub(super) is_complete: bool,
 }
 

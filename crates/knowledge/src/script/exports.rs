@@ -28,22 +28,22 @@ impl Script {
     ///
     /// The last command for such a variable is a conditional `export`, an assignment without `export`, `read` or `unset`.
     pub fn uncertain_variables(&self) -> impl Iterator<Item = &Text> {
-        // For each variable: where it was last named, and whether that command certainly exports it.
-        let mut last_changes: HashMap<&str, (&Text, bool)> = HashMap::default();
+        let mut last_changes: HashMap<&str, VariableChange<'_>> = HashMap::default();
         for command in self.commands.iter().filter(|command| !command.has_own_shell) {
             if matches!(command.program(), "read" | "unset") {
+                let change = |name| VariableChange { name, is_certainly_exported: false };
                 last_changes
-                    .extend(command.arguments().into_iter().map(|name| (name.as_str(), (name, false))));
+                    .extend(command.arguments().into_iter().map(|name| (name.as_str(), change(name))));
             }
             // In `NAME=value program`, the assignment only applies to that program.
             if !command.is_export && !matches!(command.program(), "" | "declare" | "local" | "readonly") {
                 continue;
             }
-            let is_certain = command.is_export && !command.is_conditional;
-            last_changes
-                .extend(command.assignments.iter().map(|(name, _)| (name.as_str(), (name, is_certain))));
+            let is_certainly_exported = command.is_export && !command.is_conditional;
+            let change = |name| VariableChange { name, is_certainly_exported };
+            last_changes.extend(command.assignments.iter().map(|(name, _)| (name.as_str(), change(name))));
         }
-        last_changes.into_values().filter(|(_, is_certain)| !is_certain).map(|(name, _)| name)
+        last_changes.into_values().filter(|change| !change.is_certainly_exported).map(|change| change.name)
     }
 
     /// Returns the `export` commands, except those in a called script whose shell ends before Kafka starts.
@@ -52,6 +52,14 @@ impl Script {
     }
 }
 
+/// An assignment, `read` or `unset` of one variable.
+struct VariableChange<'s> {
+    /// The variable's name, where the command has it.
+    name: &'s Text,
+    is_certainly_exported: bool,
+}
+
+/// Returns `true` if `word` assigns `CLUSTER_ID`, or a name with that ending such as `KAFKA_CLUSTER_ID`.
 fn sets_cluster_id(word: &ShellWord) -> bool {
     word.text.as_str().split_once('=').is_some_and(|(name, _)| name.ends_with("CLUSTER_ID"))
 }

@@ -16,6 +16,8 @@ const SED_BUDGET: usize = 10_000;
 const BASE64_LINE: usize = 57;
 
 /// Returns what `command` prints when it reads `input`, or `None` if that is unknown.
+///
+/// All arguments must be known, and `input` must be one non-empty line of ASCII text.
 pub(super) fn apply(command: &[Text], input: &str) -> Option<String> {
     let (program, arguments) = command.split_first()?;
     let words: Vec<&str> = arguments.iter().map(Text::known_str).collect::<Option<_>>()?;
@@ -75,6 +77,7 @@ fn cut(mut words: Vec<&str>, line: &str) -> Option<String> {
     match delimiter {
         None => Some(line.chars().take(last).skip(skipped).collect()),
         Some(delimiter) if delimiter.len() != 1 => None,
+        // `cut` prints a line without the delimiter unchanged.
         Some(delimiter) if !line.contains(delimiter) => Some(line.to_owned()),
         Some(delimiter) => {
             Some(Vec::from_iter(line.split(delimiter).take(last).skip(skipped)).join(delimiter))
@@ -114,12 +117,14 @@ fn grep(arguments: &[Text], line: &str) -> Option<String> {
     let (pattern, options) = arguments.split_last()?;
     let letters: String =
         options.iter().map(|word| word.as_str().strip_prefix('-')).collect::<Option<_>>()?;
+    // `grep` takes such a word for an option.
     if pattern.as_str().starts_with('-') {
         return None;
     }
     let regex = match letters.as_str() {
         "o" => sed::regex_without_alternatives(pattern.slice(), false)?,
         "oE" | "Eo" => sed::regex_without_alternatives(pattern.slice(), true)?,
+        // A Perl pattern is read as an extended one, with `\d` translated.
         "oP" | "Po" => {
             let extended = Text::decoded(pattern.as_str().replace("\\d", "[0-9]"), pattern.span());
             sed::regex_without_alternatives(extended.slice(), true)?
@@ -137,7 +142,8 @@ fn grep(arguments: &[Text], line: &str) -> Option<String> {
 /// Evaluates `tr FROM TO`, as in `tr A-Z_ a-z.`
 fn tr_translate(words: &[&str], input: &str) -> Option<String> {
     let [from, to] = *words else { return None };
-    if from.len() > 1 && from.starts_with('-') {
+    let is_option = from.len() > 1 && from.starts_with('-');
+    if is_option {
         return None;
     }
     let (from, to) = (CharacterClass::parse(from)?.bytes(), CharacterClass::parse(to)?.bytes());

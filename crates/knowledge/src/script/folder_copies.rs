@@ -15,8 +15,9 @@ pub struct FolderCopy {
     target: String,
     /// The name of the copied entry, or a pattern such as `*`.
     entries: String,
+    /// Whether entries that are folders are copied too, with their contents.
     is_recursive: bool,
-    /// Whether the command always runs and overwrites existing files.
+    /// Whether the command always runs, overwrites existing files, and uses no pattern other than `*`.
     pub is_certain: bool,
     /// The span of the command.
     pub place: Span,
@@ -32,6 +33,7 @@ impl FolderCopy {
         };
         let is_copied = match relative_path.split_once('/') {
             Some((folder, _)) => self.is_recursive && may_expand_to(&self.entries, folder),
+            // A file that the command names exactly is an ordinary copy, not part of a folder copy.
             None => is_pattern(&self.entries) && may_expand_to(&self.entries, relative_path),
         };
         is_copied.then(|| path::child(&self.source, relative_path))
@@ -88,6 +90,7 @@ fn copies_into_target(command: &Command) -> Vec<FolderCopy> {
         source: source.to_owned(),
         target: target.to_owned(),
         entries: entries.to_owned(),
+        // Linking or moving a folder includes everything below it.
         is_recursive: matches!(program, "ln" | "mv") || letters.contains(['R', 'a', 'r']),
         is_certain: overwrites && !command.is_conditional && (entries == "*" || !is_pattern(entries)),
         place: command.span,
@@ -106,7 +109,8 @@ fn copies_into_target(command: &Command) -> Vec<FolderCopy> {
         }
         let into_target = copy(trimmed.strip_suffix(name).unwrap_or_default(), name);
         // If `new` does not exist, `cp -r old new` puts the entries of `old` directly into `new`.
-        if into_target.is_recursive && !is_pattern(name) && !has_extension(name) && !target.ends_with('/') {
+        let may_be_one_folder = into_target.is_recursive && !is_pattern(name) && !has_extension(name);
+        if may_be_one_folder && !target.ends_with('/') {
             copies.push(FolderCopy { is_certain: false, ..copy(source, "*") });
         }
         copies.push(into_target);

@@ -11,7 +11,7 @@ const MAX_REMOVED_FOLDERS: usize = 16;
 impl Script {
     /// Returns the calls of `kafka-storage format`.
     pub fn format_calls(&self) -> Vec<FormatCall> {
-        let looks_for_meta = self.mentions("meta.properties");
+        let mentions_meta_properties = self.mentions("meta.properties");
         let mut uuid_calls: Vec<&Command> =
             self.commands.iter().filter(|command| command.has_word("random-uuid")).collect();
         uuid_calls.order_by_key(|call| (call.span.file, call.span.start));
@@ -21,6 +21,7 @@ impl Script {
         let mut removed: Vec<Text> = Vec::new();
         let mut may_have_exited = false;
         for command in &self.commands {
+            // After `[ -f meta.properties ] && exit 0`, later commands may not run.
             may_have_exited |= command.is_conditional && is_successful_end(command);
             removed.extend(harm::removed_folders(command));
             if removed.len() > MAX_REMOVED_FOLDERS {
@@ -28,13 +29,14 @@ impl Script {
             }
             let Some(format) = kafka_tools::parse_format_call(command) else { continue };
             let always_runs = !command.is_conditional && !may_have_exited;
+            // The last command decides the exit status of the script, so its failure always counts.
             let is_failure_ignored = !command.stops_on_failure && last_command != Some(command.span);
             let repeats_with_random_id = matches!(
                 format.cluster_id,
                 Some(FormatClusterId::Random(id)) if generates_several_ids(id, &uuid_calls)
             );
             formats.push(FormatCall {
-                mentions_meta_properties: looks_for_meta,
+                mentions_meta_properties,
                 removed_folders: removed.clone(),
                 must_succeed: command.stops_on_failure && always_runs && removed.is_empty(),
                 is_optional: !always_runs || is_failure_ignored,

@@ -3,14 +3,15 @@
 use super::pattern::ShellPattern;
 use super::{Command, kafka_tools, programs};
 use kraftlint_reading::text::{Holes as _, Text};
-use kraftlint_reading::words::is_listed;
 
 /// Programs and builtins that only read, wait or control the shell.
-const READ_ONLY_PROGRAMS: &str = "\
-    ( ) : [ [[ basename break cat cd continue cut date declare df dirname du echo env exit export expr false \
-    free getent grep head hostname id local ls nc netstat nslookup pgrep printenv printf ps pwd read \
-    readonly return seq set shift sleep ss stat tail test tr true ulimit umask uname unset uptime wait wc \
-    which whoami";
+const READ_ONLY_PROGRAMS: &[&str] = &[
+    "(", ")", ":", "[", "[[", "basename", "break", "cat", "cd", "continue", "cut", "date", "declare", "df",
+    "dirname", "du", "echo", "env", "exit", "export", "expr", "false", "free", "getent", "grep", "head",
+    "hostname", "id", "local", "ls", "nc", "netstat", "nslookup", "pgrep", "printenv", "printf", "ps", "pwd",
+    "read", "readonly", "return", "seq", "set", "shift", "sleep", "ss", "stat", "tail", "test", "tr", "true",
+    "ulimit", "umask", "uname", "unset", "uptime", "wait", "wc", "which", "whoami",
+];
 
 /// Returns the folders that `rm -rf …` or `find … -delete` removes. `xargs rm -rf` has no operands, and gives one hole.
 pub fn removed_folders(command: &Command) -> Vec<Text> {
@@ -22,6 +23,7 @@ pub fn removed_folders(command: &Command) -> Vec<Text> {
         "rm" if !options.iter().any(|option| is_recursive(option)) => Vec::new(),
         "rm" if operands.is_empty() => vec![Text::hole(command.span)],
         "rm" => operands.into_iter().cloned().collect(),
+        // Any other option, such as `-name`, may select only some of the files.
         "find" if matches!(options.as_slice(), ["-delete"] | ["-mindepth", "-delete"]) => {
             operands.into_iter().take(1).cloned().collect()
         }
@@ -99,6 +101,7 @@ fn runs_read_only_program(command: &Command) -> bool {
         command.words.len() == 2 && (command.has_word("-version") || command.has_word("--version"));
     let program = command.program();
     let is_kafka_query = programs::is_kafka_tool(program)
+        // A program of the user's may do anything, whatever its name.
         && command.unread.is_none()
         && ["--describe", "--list", "describe", "random-uuid"].iter().any(|word| command.has_word(word));
 
@@ -106,7 +109,7 @@ fn runs_read_only_program(command: &Command) -> bool {
         || command.only_starts_commands
         || asks_version
         || is_kafka_query
-        || is_listed(program, READ_ONLY_PROGRAMS)
+        || READ_ONLY_PROGRAMS.contains(&program)
 }
 
 fn is_stream(file: &Text) -> bool {

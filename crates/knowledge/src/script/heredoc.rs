@@ -1,5 +1,6 @@
 //! Here-documents: texts that a script writes to a file (`cat > server.properties <<EOF`).
 
+use super::sed::MAX_TEXT_LENGTH;
 use super::{parse, text_of};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::FileId;
@@ -115,6 +116,8 @@ fn find_operator(line: &str) -> Option<Operator<'_>> {
 }
 
 /// Appends `line` to `out`, replacing `$NAME` and `${NAME}` with their `values`. Any other expansion becomes a hole.
+///
+/// Once `out` is longer than [`MAX_TEXT_LENGTH`], known variables become holes too.
 pub(super) fn expand(line: Slice<'_>, values: &HashMap<String, Option<Text>>, out: &mut Text) {
     let string = line.as_str();
     let mut literal_start = 0;
@@ -128,11 +131,10 @@ pub(super) fn expand(line: Slice<'_>, values: &HashMap<String, Option<Text>>, ou
             Expansion::Literal => out.push(part),
             Expansion::Escape => out.push(line.range(start + 1..start + length)),
             Expansion::Variable(name) => match values.get(name) {
-                Some(Some(value)) if out.as_str().len() <= super::sed::MAX_TEXT_LENGTH => out
-                    .push_variable_value(
-                        value.slice(),
-                        VariableReference { span: part.span(), name: name.into() },
-                    ),
+                Some(Some(value)) if out.as_str().len() <= MAX_TEXT_LENGTH => out.push_variable_value(
+                    value.slice(),
+                    VariableReference { span: part.span(), name: name.into() },
+                ),
                 _ => out.push_hole(part.span()),
             },
             Expansion::Unknown => out.push_hole(part.span()),
@@ -189,7 +191,7 @@ mod tests {
 
     #[test]
     fn reads_here_documents() {
-        for (script, found) in [
+        for (script, expected) in [
             ("cat > a <<EOF\nx=1\ny=2\nEOF\nls", "x=1\ny=2\n"),
             ("ID=7\ncat > a <<EOF\nx=$ID ${ID} $OTHER $(hostname) \\$ID $\nEOF", "x=7 7 ? ? $ID $\n"),
             ("ID=7\ncat > a <<'EOF'\nx=$ID\nEOF", "x=$ID\n"),
@@ -200,11 +202,11 @@ mod tests {
             ("f() {\ncat <<EOF\nx=$1\nEOF\n}\nf 1; f 2", "x=?\n"),
             ("cat <<< word\n# cat <<EOF\ncat <<EOF\nno end", ""),
         ] {
-            let all: Vec<String> = here_documents(FileId(0), script)
+            let texts: Vec<String> = here_documents(FileId(0), script)
                 .iter()
-                .map(|found| found.text.as_str().replace(HOLE, "?"))
+                .map(|document| document.text.as_str().replace(HOLE, "?"))
                 .collect();
-            assert_eq!(all.concat(), found, "{script}");
+            assert_eq!(texts.concat(), expected, "{script}");
         }
     }
 }

@@ -19,6 +19,8 @@ pub struct KeytoolCertificate {
 
 impl Script {
     /// Returns the certificates that the script generates and whose names are all known.
+    ///
+    /// If the script involves a certificate authority, only certificates that can be traced to the `openssl x509` that signs them count.
     pub fn certificates(&self) -> Vec<KeytoolCertificate> {
         let generators = self.commands.iter().filter(|command| generates_key_pair(command));
         if !self.commands.iter().any(may_involve_authority) {
@@ -95,19 +97,19 @@ fn drops_alternative_names(command: &Command) -> bool {
 /// `signed_at` is the command that signs the certificate and thereby drops its alternative names.
 fn certificate(command: &Command, signed_at: Option<Span>) -> Option<KeytoolCertificate> {
     let store = option_values(command, "-keystore").next()?;
-    let entries = if signed_at.is_none() { alternative_names(command) } else { Vec::new() };
+    let alternatives = if signed_at.is_none() { alternative_names(command) } else { Vec::new() };
     let subject = option_values(command, "-dname").flat_map(|name| name.slice().split(b','));
     let names = CertificateNames {
         common_name: values_of_kind(subject, b'=', "cn"),
-        hosts: values_of_kind(entries.iter().copied(), b':', "dns"),
-        addresses: values_of_kind(entries.iter().copied(), b':', "ip"),
+        hosts: values_of_kind(alternatives.iter().copied(), b':', "dns"),
+        addresses: values_of_kind(alternatives.iter().copied(), b':', "ip"),
     };
 
     // Without -dname, keytool asks for the common name.
     let has_hosts = !names.hosts.is_empty() || !names.common_name.is_empty();
     let is_known = store.known_str().is_some()
         && has_hosts
-        && entries.iter().all(|entry| entry.known_str().is_some())
+        && alternatives.iter().all(|entry| entry.known_str().is_some())
         && names.compared_names().all(|name| name.known_str().is_some());
     is_known.then(|| KeytoolCertificate { store: store.clone(), names, signed_at })
 }

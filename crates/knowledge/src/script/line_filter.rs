@@ -30,6 +30,7 @@ impl<'w> LineFilter<'w> {
         match words.as_slice() {
             ["sort"] | ["sort", "-u"] => Some(LineFilter::PassThrough),
             ["cut" | "awk", options @ ..] => {
+                // Without spaces, `-d = -f 1` and `-d= -f1` are the same text.
                 let options = options.concat().replace(' ', "");
                 matches!(options.as_str(), "-d=-f1" | "-f1-d=" | "-F={print$1}").then_some(LineFilter::Names)
             }
@@ -37,11 +38,9 @@ impl<'w> LineFilter<'w> {
             ["sed", "-n", script] => {
                 let pattern =
                     script.strip_prefix("s/")?.strip_suffix("//p").filter(|text| !text.contains('/'))?;
-                sed::regex_without_alternatives(
-                    last.slice().range("s/".len().."s/".len() + pattern.len()),
-                    false,
-                )
-                .map(LineFilter::RemoveMatch)
+                let start = "s/".len();
+                let pattern = last.slice().range(start..start + pattern.len());
+                sed::regex_without_alternatives(pattern, false).map(LineFilter::RemoveMatch)
             }
             ["sed", ..] => {
                 let (sed, mut work) = (SedCall::new(command.get(1..)?), SED_BUDGET);
@@ -52,7 +51,7 @@ impl<'w> LineFilter<'w> {
         }
     }
 
-    /// Returns what the filter prints for `lines`, or `None` if that is unknown.
+    /// Returns what the filter prints for `lines`, or `None` if that is unknown or longer than the input.
     pub(super) fn apply(&mut self, lines: &[Text]) -> Option<Vec<Text>> {
         let mut printed = Vec::new();
         for line in lines {
@@ -130,6 +129,8 @@ fn parse_grep<'w>(options: &[&str], pattern: &Text, is_extended: bool) -> Option
 }
 
 /// Returns `true` if `pattern` continues after a `=`, as `=$` does, so that a match depends on the variable's value.
+///
+/// A `=` that ends a class, an alternative or a group, as in `[^=]`, does not count.
 fn depends_on_value(pattern: &Regex) -> bool {
     pattern.as_str().split('=').skip(1).any(|rest| !rest.is_empty() && !rest.starts_with([']', '|', ')']))
 }

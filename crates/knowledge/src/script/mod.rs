@@ -5,9 +5,8 @@
 //! exec` and `bash -c`. Variables that the script sets to a literal value are expanded; everything else is a
 //! hole. Nothing is executed, and no branch is chosen.
 //!
-//! Whatever cannot be parsed is skipped; [`syntax_error`] says whether a shell would refuse it. [`here_documents`] reads here-documents.
-//!
-//! [`makefile`] is the only reader of makefiles.
+//! This file has the result of parsing, [`Script`] and [`Command`], and the entry points, such as [`parse_script`] and [`walk`].
+//! Whatever cannot be parsed is skipped; [`syntax_error`] says whether a shell would refuse it.
 
 mod argparse;
 mod arithmetic;
@@ -256,6 +255,7 @@ impl Output {
 
 /// Returns the commands up to and including the one that pipes its output into the last of `commands`.
 fn before_pipe(commands: &[Command]) -> Option<&[Command]> {
+    /// How many commands are searched, counting from the end.
     const LONGEST_PIPELINE: usize = 32;
     let (last, before) = commands.get(commands.len().saturating_sub(LONGEST_PIPELINE)..)?.split_last()?;
     // In `… | sudo tee "$(pwd)/file"`, `sudo` and `pwd` are listed between the two sides of the pipe.
@@ -344,6 +344,7 @@ impl ShellOptions<'_> {
 
     /// Returns the result of `$(command)`, if it is known.
     pub(crate) fn output(self, command: &Text) -> Option<Text> {
+        // The parser only evaluates output that is used, so the command is wrapped in an assignment.
         let line = Text::decoded(format!("OUTPUT=$({})", command.known_str()?.trim()), command.span());
         let (_, output) = self.unrolled(line.slice()).commands.pop()?.assignments.pop()?;
         Some(Text::decoded(output.known_str()?, command.span()))
@@ -502,6 +503,7 @@ pub fn starts_server(command: &Command) -> bool {
 pub fn docker_options(text: &Text) -> Option<DockerRun> {
     let mut command = Text::decoded("docker run ", text.span());
     command.push(text.slice());
+    // A call without an image is not recognised, so a placeholder is added.
     command.push_decoded(" image", text.span());
     parse_words(command.slice()).docker_runs().pop()
 }

@@ -1,4 +1,4 @@
-//! Compares the paths in a script, whose working directory and variables such as `$KAFKA_HOME` may be unknown.
+//! Classifies and compares the paths in a script, whose working directory and variables such as `$KAFKA_HOME` may be unknown.
 
 use kraftlint_reading::by_name;
 use kraftlint_reading::source::path;
@@ -20,7 +20,12 @@ pub(crate) fn has_extension(name: &str) -> bool {
 /// Returns `true` if `file` is an archive other than a Kafka release.
 pub fn is_archive_that_may_hold_settings(file: &str) -> bool {
     let is_archive = file.ends_with(".tgz") || file.ends_with(".zip") || file.contains(".tar");
-    is_archive && !file.contains("kafka_") && !path::file_name(file).starts_with("kafka.")
+    is_archive && !is_kafka_release(file)
+}
+
+/// Returns `true` for an archive with a name such as `kafka_2.13-4.0.0.tgz` or `kafka.tgz`.
+fn is_kafka_release(archive: &str) -> bool {
+    archive.contains("kafka_") || path::file_name(archive).starts_with("kafka.")
 }
 
 /// Returns `true` if `path` ends in a hole or `*`, so that the file's type is unknown.
@@ -54,13 +59,14 @@ pub fn may_expand_to(written: &str, name: &str) -> bool {
 
 /// Returns `true` if two paths may lead to the same file. Their components are compared from the end, as far as both are known.
 pub fn may_be_same(a: &str, b: &str) -> bool {
-    fn parts(path: &str) -> impl Iterator<Item = &str> {
+    /// Returns the components from the end, up to a `..` or `~`, whose folder name is unknown.
+    fn known_components(path: &str) -> impl Iterator<Item = &str> {
         path.rsplit('/')
             .filter(|part| !matches!(*part, "" | "."))
             .take_while(|part| !matches!(*part, ".." | "~"))
     }
     let mut has_compared = false;
-    for (a, b) in parts(a).zip(parts(b)) {
+    for (a, b) in known_components(a).zip(known_components(b)) {
         if !may_expand_to(a, b) && !may_expand_to(b, a) {
             return false;
         }
@@ -77,6 +83,7 @@ pub fn may_be_same(a: &str, b: &str) -> bool {
 pub(super) fn is_same_file(a: &str, b: &str) -> bool {
     let is_end_of = |short: &str, long: &str| {
         let tail = short.rsplit(HOLE).next().unwrap_or(short).trim_start_matches('/');
+        // A file name alone is not enough, since `server.properties` may be in any folder.
         !short.starts_with('/')
             && tail.contains('/')
             && long.strip_suffix(tail).is_some_and(|rest| rest.ends_with('/'))

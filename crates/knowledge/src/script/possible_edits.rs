@@ -46,6 +46,7 @@ impl<'e> PossibleEdits<'e> {
             };
 
             let writes_tracked_file = is_tracked(&edit.file);
+            // A link is another name for the file, whatever its extension.
             let creates_copy = is_derived && (target.ends_with(".properties") || edit.program() == "ln");
             if writes_tracked_file || creates_copy {
                 if copies.len() > MAX_COPIES {
@@ -67,6 +68,7 @@ impl<'e> PossibleEdits<'e> {
                 temporary_files.insert(target);
                 pending.push(tracked_edit);
             }
+            // A target such as `"$FILE"` may be the tracked file.
             if has_unknown_ending(target)
                 && let Some(affected_settings) = settings_affected_in_unknown_file(edit, is_derived)
             {
@@ -78,15 +80,17 @@ impl<'e> PossibleEdits<'e> {
     }
 
     /// Follows the file at `path` through `edits`, and into its copies.
+    ///
+    /// If the end of `path` is unknown, as in `$CONFIG`, only property files are taken for it.
     pub fn for_path(path: &str, edits: impl IntoIterator<Item = &'e ScriptEdit>) -> PossibleEdits<'e> {
-        PossibleEdits::for_file(
-            |file| {
-                !has_unknown_ending(file.as_str())
-                    && may_be_same(path, file.as_str())
-                    && (!has_unknown_ending(path) || file.as_str().ends_with(".properties"))
-            },
-            edits,
-        )
+        let is_file = |file: &Text| {
+            let written = file.as_str();
+            if has_unknown_ending(written) || !may_be_same(path, written) {
+                return false;
+            }
+            !has_unknown_ending(path) || written.ends_with(".properties")
+        };
+        PossibleEdits::for_file(is_file, edits)
     }
 
     /// Follows the file that the edit at index `at` writes through the later `edits`.
@@ -111,12 +115,7 @@ impl<'e> PossibleEdits<'e> {
 
     /// Returns the span of the edit that leaves the most in doubt, and a message about that edit.
     pub fn reason(&self) -> Option<(Span, String)> {
-        let rank = |affected_settings: &AffectedSettings| match affected_settings {
-            AffectedSettings::All => 0,
-            AffectedSettings::Unspecified => 2,
-            _ => 1,
-        };
-        let edit = self.0.iter().min_by_key(|tracked| rank(tracked.affected_settings))?.edit;
+        let edit = self.0.iter().min_by_key(|tracked| Doubt::from_affected(tracked.affected_settings))?.edit;
         let gap = gap_for_change(&edit.file, edit.certainly_writes);
         Some((gap.span, gap.reason))
     }
@@ -167,6 +166,24 @@ impl<'e> PossibleEdits<'e> {
     }
 }
 
+/// How much of a file an edit leaves in doubt, from the most to the least.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Doubt {
+    AllSettings,
+    SomeSettings,
+    NoParticularSetting,
+}
+
+impl Doubt {
+    fn from_affected(settings: &AffectedSettings) -> Doubt {
+        match settings {
+            AffectedSettings::All => Doubt::AllSettings,
+            AffectedSettings::Unspecified => Doubt::NoParticularSetting,
+            _ => Doubt::SomeSettings,
+        }
+    }
+}
+
 /// Returns `true` if `file` may be one of the `copies`. A path with an unknown ending could match too many, and so matches none.
 fn is_among(file: &str, copies: &[&str]) -> bool {
     !has_unknown_ending(file) && copies.iter().any(|copy| may_be_same(copy, file))
@@ -191,6 +208,7 @@ fn settings_affected_in_tracked_file(
 ) -> &AffectedSettings {
     let overwrites = !edit.appends
         && (edit.source.is_some() || matches!(edit.affected_settings, AffectedSettings::Lines(_)));
+    // In both cases, nothing remains of the tracked content.
     if (overwrites && !is_derived) || edit.empties_its_source {
         return &AffectedSettings::All;
     }

@@ -1,4 +1,6 @@
-//! Classifies programs by their effect on files. A program that is not listed here may change any file.
+//! Classifies programs by name: what they do to files, whether they print or may fail, and whether they belong to Kafka.
+//!
+//! A program that is not listed here may change any file.
 
 use super::Command;
 use super::wrapper::{called_script, program};
@@ -155,9 +157,11 @@ pub fn unknown_wrapper_span(start: &Command) -> Option<Span> {
     let word = called_script(start)?;
     let name = program(word);
     let has_known_name = is_kafka_tool(name) || only_waits(name) || name == "java";
+    // A program of the user's that was not read may do anything, even if it has a known name.
     (start.unread.is_some() || !has_known_name).then(|| word.span())
 }
 
+/// Returns `true` if the program changes no other files than those in its arguments, as with `cp` or `sed`.
 pub(super) fn only_changes_what_it_names(name: &str) -> bool {
     WRITERS.contains(name)
 }

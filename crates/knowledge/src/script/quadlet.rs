@@ -28,6 +28,7 @@ pub(super) fn command(name: &str, file: Slice<'_>) -> Option<Vec<Text>> {
     let settings = effective_settings(file);
     let last_value = |key: &str| settings.iter().rfind(|(name, _)| name == key).map(|(_, value)| value);
     let image = last_value("Image")?;
+    // The generated words are not in the file, so they get the span of the image.
     let word = |text: &str| Text::decoded(text, image.span());
     let unit = path::file_name(name).strip_suffix(".container")?;
     // `systemd-UNIT` is the default name. A later `--name` from `ContainerName=` overrides it.
@@ -65,6 +66,7 @@ fn push_options(out: &mut Vec<Text>, key: &str, value: &Text, has_one_network: b
         }
         "Network" | "Pod" => add("--network", unknown),
         "PodmanArgs" => out.extend(split_words(value.slice())),
+        // These two come after all options.
         "Image" | "Exec" => {}
         _ => match OPTIONS.iter().find(|(name, _)| *name == key) {
             Some((_, option)) => add(option, value.clone()),

@@ -1,4 +1,4 @@
-//! Queries about the programs, paths and variables that a script uses. Text in comments and messages is ignored.
+//! Queries about the programs, paths, variables and loops in a script. Searches ignore the text of comments and messages.
 
 use super::{Command, LoopTest, Script, without_prose};
 use kraftlint_reading::comments;
@@ -53,6 +53,7 @@ impl Script {
 
     /// Returns `outer` and the commands that it starts. `outer` must be a reference into this script's `commands`.
     pub fn started_by<'s>(&'s self, outer: &'s Command) -> impl Iterator<Item = &'s Command> {
+        // The addresses in a `Vec` increase, so a binary search finds the index of `outer`.
         let first = self.commands.partition_point(|command| ptr::from_ref(command) < ptr::from_ref(outer));
         self.commands.iter().skip(first).take_while(|command| outer.span.contains(command.span))
     }

@@ -63,6 +63,7 @@ impl Script {
             .map(|file| path::file_name(file.as_str()))
             .collect();
 
+        // If the script writes the file in `-d @FILE`, the content at the time of the request is unknown.
         for request in &mut requests {
             if let Some(file) = request.body.as_str().strip_prefix('@')
                 && written_files.contains(path::file_name(file))
@@ -139,9 +140,8 @@ fn may_set_content_type(command: &Command, url: &Text) -> bool {
         }
         // A variable, a file with options or headers, or `--json` may add the header.
         let Some(word) = word.text.known_str() else { return true };
-        if word.to_ascii_lowercase().contains("content-type")
-            || ["-K", "--config", "--json", "@"].iter().any(|start| word.starts_with(start))
-        {
+        let names_header = word.to_ascii_lowercase().contains("content-type");
+        if names_header || ["-K", "--config", "--json", "@"].iter().any(|start| word.starts_with(start)) {
             return true;
         }
     }

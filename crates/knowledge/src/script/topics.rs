@@ -14,6 +14,7 @@ use kraftlint_reading::text::Slice;
 ///
 /// The commands come from parsing `text` again, with loops and function calls unrolled.
 pub(super) fn unroll_creations(mut script: Script, text: Slice<'_>, shell: ShellOptions<'_>) -> Script {
+    // The script is unrolled already.
     if shell.unrolls {
         return script;
     }
@@ -54,8 +55,9 @@ mod tests {
     /// Returns `name=replication factor` for each topic that `script` creates.
     fn created(script: &str) -> String {
         let topics = parse_script(FileId(0), script).created_topics();
-        let text = |value: &Option<Text>| value.as_ref().map_or("-", Text::as_str).to_owned();
-        let show = |topic: &CreateTopic| format!("{}={}", text(&topic.name), text(&topic.replication_factor));
+        let or_dash = |value: &Option<Text>| value.as_ref().map_or("-", Text::as_str).to_owned();
+        let show =
+            |topic: &CreateTopic| format!("{}={}", or_dash(&topic.name), or_dash(&topic.replication_factor));
         topics.iter().map(show).collect::<Vec<_>>().join(" ")
     }
 
@@ -97,10 +99,14 @@ mod tests {
     }
 
     #[test]
-    fn knows_defaults_and_parts() {
+    fn applies_parameter_defaults() {
         let default = "local name=$1 copies=${2:-3}";
         let create = format!("create() {{\n{default}\n{CREATE}\n}}\ncreate a\ncreate b 1\n");
         assert_eq!(created(&create), "a=3 b=1");
+    }
+
+    #[test]
+    fn splits_items_with_cut() {
         let cut = "name=$(echo \"$t\" | cut -d: -f1)\ncopies=$(echo $t | cut -d ':' -f 2)";
         assert_eq!(created(&format!("for t in a:2 b:3; do\n{cut}\n{CREATE}\ndone")), "a=2 b=3");
     }

@@ -70,9 +70,9 @@ pub(super) fn wrapped_command(all_words: &[ShellWord]) -> WrappedCommand {
         }
         "docker" | "podman" | "nerdctl" | "docker-compose" | "podman-compose" | "kubectl" | "oc" => {
             let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
-            container_command(
-                CommandLine::parse(&texts).and_then(|line| words.get(line.verb_index..)).unwrap_or(rest),
-            )
+            // If this is a call of Compose, the options before its subcommand are skipped.
+            let from_subcommand = CommandLine::parse(&texts).and_then(|line| words.get(line.verb_index..));
+            container_command(from_subcommand.unwrap_or(rest))
         }
         // The program is in an unknown variable: `$COMPOSE exec kafka …`.
         _ if first.text.slice().is_all_hole()
@@ -80,6 +80,7 @@ pub(super) fn wrapped_command(all_words: &[ShellWord]) -> WrappedCommand {
         {
             container_command(rest)
         }
+        // A wrapper such as `sudo` was stripped, and starts the remaining words.
         _ if words.len() < all_words.len() => WrappedCommand::Words { words: words.to_vec(), host: None },
         _ => WrappedCommand::Nothing,
     }
@@ -117,7 +118,7 @@ pub fn entered_container(command: &Command) -> Option<Text> {
     }
 }
 
-/// Returns the script in `sh -c SCRIPT` or `bash -c SCRIPT`, if `words` are such a command.
+/// Returns the script in `sh -c SCRIPT`, if `words` are such a command. The shell may also be `ash`, `bash` or `dash`.
 pub fn inline_script(words: &[Text]) -> Option<Text> {
     let word = |text: &Text| ShellWord { text: text.clone(), span: text.place(), has_random_uuid: false };
     let words = Vec::from_iter(words.iter().map(word));
@@ -163,6 +164,7 @@ impl<'w> ShellCall<'w> {
             return None;
         }
         match (self.operand, input) {
+            // With `-s`, the script comes from standard input, and the operands are its arguments.
             (Some(file), _) if !self.flags.contains('s') => Some(&file.text),
             (_, Some(CommandInput::File(file))) => Some(file),
             _ => None,
@@ -229,8 +231,8 @@ fn skip_options<'w>(mut words: &'w [ShellWord], takes_value: &[&str]) -> &'w [Sh
 }
 
 /// Returns `true` if the arguments of `runuser` have `-u`, as in `runuser -u kafka -- command`. Otherwise it starts a shell, like `su`.
-fn names_user(rest: &[ShellWord]) -> bool {
-    let mut options = rest.iter().map(|word| word.text.as_str()).take_while(|word| *word != "--");
+fn names_user(arguments: &[ShellWord]) -> bool {
+    let mut options = arguments.iter().map(|word| word.text.as_str()).take_while(|word| *word != "--");
     options.any(|word| word == "-u" || word.starts_with("--user"))
 }
 
@@ -260,6 +262,7 @@ pub(super) fn host_of_script_on_stdin(words: &[ShellWord]) -> Option<Option<Text
     }
 }
 
+/// Wraps `word`, if there is one, as a script that runs on the wrapper's own host.
 fn local_script(word: Option<&ShellWord>) -> WrappedCommand {
     word.map_or(WrappedCommand::Nothing, |word| WrappedCommand::Script {
         text: word.text.clone(),

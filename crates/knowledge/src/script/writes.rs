@@ -63,6 +63,7 @@ impl CreatedFiles {
                 self.paths.extend([script_folder, parent].map(|folder| path::child(folder, name)));
                 self.suffixes.extend(entered_folders.iter().map(|folder| format!("{folder}/{name}")));
             }
+            // `$D/ca.crt`, `../ca.crt` or `kafka$i.jks` may be anywhere below the parent folder.
             [name] => {
                 self.names_below.entry(parent.to_owned()).or_default().insert((*name).to_owned());
             }

@@ -56,6 +56,7 @@ pub(super) fn parse_call(command: &Command) -> Option<BrokerToolCall> {
     let (ConnectionOptions { server_options, file_option }, tool, words) =
         find_any_tool(command, connection_options)?;
     let (option, servers) = server_options.iter().find_map(|name| Some((*name, command.value(name)?)))?;
+    // This drops both the `HOST` of `-b HOST` and the whole of `--bootstrap-server=HOST`.
     let other_arguments = words
         .iter()
         .map(|word| word.text.as_str())
@@ -86,17 +87,25 @@ pub(super) fn parse_call(command: &Command) -> Option<BrokerToolCall> {
 
 /// Returns `true` if none of `words` can be an option that passes client settings.
 fn has_no_client_settings(words: &[ShellWord], file_option: &str) -> bool {
+    // These cover `--command-config`, `--producer-property`, kcat's `-X`, and the `-c` and `-s` of `cub`.
     const SETTINGS_PREFIXES: [&str; 6] = ["--command-", "--producer", "--consumer", "-X", "-c", "-s"];
     // An unknown word is only harmless as the value of one of these options. Anywhere else, it may be an option with settings.
     const OPTIONS_WITH_VALUE: [&str; 3] = ["--topic", "--partitions", "--replication-factor"];
 
-    words.iter().enumerate().all(|(i, word)| match word.text.known_str() {
-        Some(word) => !SETTINGS_PREFIXES.iter().chain([&file_option]).any(|prefix| word.starts_with(prefix)),
-        None => i
-            .checked_sub(1)
-            .and_then(|previous| words.get(previous))
-            .is_some_and(|before| OPTIONS_WITH_VALUE.contains(&before.text.as_str())),
-    })
+    let mut previous: Option<&ShellWord> = None;
+    for word in words {
+        let may_pass_settings = match word.text.known_str() {
+            Some(text) => {
+                SETTINGS_PREFIXES.iter().chain([&file_option]).any(|prefix| text.starts_with(prefix))
+            }
+            None => previous.is_none_or(|option| !OPTIONS_WITH_VALUE.contains(&option.text.as_str())),
+        };
+        if may_pass_settings {
+            return false;
+        }
+        previous = Some(word);
+    }
+    true
 }
 
 /// Returns the file with the settings of a Java client, if its path is known and no option adds other settings.
@@ -109,6 +118,7 @@ fn settings_file(command: &Command, words: &[ShellWord], file_option: &str) -> O
     if file_option == KCAT_FILE_OPTION || words.iter().any(sets_property) {
         return None;
     }
+    // Besides the tool's own option, `--command-config` is accepted for every tool.
     let file = [file_option, "--command-config"].into_iter().find_map(|name| command.value(name))?;
     (!file.has_hole()).then(|| file.to_text())
 }

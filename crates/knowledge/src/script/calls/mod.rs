@@ -1,6 +1,9 @@
 //! Calls of the tools that connect to a broker: Kafka's own, Confluent's `cub kafka-ready`, and kcat.
+//!
+//! A call may run on the script's own machine or in a container. Its client settings are dropped if the rest of the script may change them.
 
 mod command_line;
+mod containers;
 
 use super::{Command, Script};
 use command_line::{KCAT_FILE_OPTION, parse_call};
@@ -24,7 +27,7 @@ pub struct BrokerToolCall {
     pub file_option: &'static str,
     /// The file with client settings, if it is their only source and the script at most writes it once.
     pub file: Option<Text>,
-    /// The settings on the command line, if the call has no file: `-X key=value`, `--producer-property key=value`.
+    /// The settings on the command line, if the call always runs and has no file: `-X key=value`, `--producer-property key=value`.
     pub properties: Vec<(Text, Text)>,
     /// Whether the script itself writes `file`.
     pub is_file_written_by_script: bool,
@@ -36,7 +39,7 @@ pub struct BrokerToolCall {
     pub has_no_settings: bool,
     /// Whether the tool connects to the advertised addresses after bootstrapping. `kcat -L` only prints them.
     pub follows_advertised_addresses: bool,
-    /// Whether the call is in a branch, a loop or a function.
+    /// Whether the call may not run, as in a branch, a loop or a function.
     pub is_conditional: bool,
     /// The whole command.
     pub span: Span,
@@ -47,38 +50,14 @@ impl BrokerToolCall {
     fn changes_cluster(&self) -> bool {
         ["--create", "--alter", "--add", "--delete"].iter().any(|verb| self.other_arguments.contains(verb))
     }
-}
 
-impl Command {
-    /// Returns `exec` or `run` if the command runs something in a service's container.
-    ///
-    /// Returns `None` for `docker run`, which may start any image.
-    pub fn docker_verb(&self) -> Option<&str> {
-        let words: Vec<&str> = self.words.iter().map(|word| word.text.as_str()).collect();
-        let at = words.iter().position(|word| matches!(*word, "exec" | "run"))?;
-        let is_compose = words.get(..at)?.iter().any(|word| word.contains("compose"));
-        words.get(at).copied().filter(|verb| is_compose || *verb == "exec")
+    /// Returns `true` if the call changes the cluster, and either always runs or has `--create`.
+    fn is_setup_step(&self) -> bool {
+        self.changes_cluster() && (!self.is_conditional || self.other_arguments.contains("--create"))
     }
 }
 
 impl Script {
-    /// Returns each command that runs in a container or on another host, with the name of that place and the command that starts it.
-    pub fn docker_calls(&self) -> impl Iterator<Item = (&Command, &Text, &Command)> {
-        // A command such as `docker exec` is listed before the commands that it starts.
-        let mut outer: Option<&Command> = None;
-        self.commands.iter().filter_map(move |command| {
-            if outer.is_none_or(|outer| !outer.span.contains(command.span)) {
-                outer = if command.only_starts_commands { Some(command) } else { None };
-            }
-            if command.only_starts_commands {
-                return None;
-            }
-
-            let [container] = command.hosts.as_slice() else { return None };
-            Some((command, container, outer?))
-        })
-    }
-
     /// Returns the calls of broker tools in the containers of services, each with the name of its container. Their `file` is `None`.
     pub fn calls_in_containers(&self) -> Vec<(Text, BrokerToolCall)> {
         let mut calls = Vec::new();
@@ -91,7 +70,7 @@ impl Script {
             let has_no_settings = call.has_no_settings && call.file_option != KCAT_FILE_OPTION;
             calls.push((container.clone(), BrokerToolCall { file: None, has_no_settings, ..call }));
         }
-        self.doubt_plaintext(calls.iter_mut().map(|(_, call)| call));
+        self.allow_for_hidden_settings(calls.iter_mut().map(|(_, call)| call));
         calls
     }
 
@@ -110,8 +89,9 @@ impl Script {
 
         forget_differing_settings(&mut calls);
         self.check_settings_files(&mut calls);
+        // This check only saves a search through all commands.
         if !calls.is_empty() {
-            self.doubt_plaintext(calls.iter_mut());
+            self.allow_for_hidden_settings(calls.iter_mut());
         }
         calls
     }
@@ -138,21 +118,20 @@ impl Script {
     /// Clears `has_no_settings` if the script uses client settings anywhere.
     ///
     /// Such a script may add the settings in a function, or test that a client without them is rejected. The only exception
-    /// is a call that changes the cluster, in a script without functions, if it is unconditional or has `--create`.
-    fn doubt_plaintext<'c>(&self, calls: impl Iterator<Item = &'c mut BrokerToolCall>) {
+    /// is a [setup step](BrokerToolCall::is_setup_step) in a script without functions.
+    fn allow_for_hidden_settings<'c>(&self, calls: impl Iterator<Item = &'c mut BrokerToolCall>) {
         if !self.commands.iter().any(mentions_client_settings) {
             return;
         }
         for call in calls {
-            call.has_no_settings &= self.functions.is_empty()
-                && call.changes_cluster()
-                && (!call.is_conditional || call.other_arguments.contains("--create"));
+            call.has_no_settings &= self.functions.is_empty() && call.is_setup_step();
         }
     }
 
     /// Returns the commands, other than Kafka's tools, that may use a file called `name`.
     fn commands_touching(&self, name: &str) -> Vec<&Command> {
         let is_tool = |command: &Command| command.texts().any(|word| word.starts_with("--bootstrap"));
+        // A pattern such as `config/*` may include the file.
         let may_name_file = |text: &str| text.contains(name) || text.contains("/*");
         self.commands
             .iter()
@@ -168,6 +147,7 @@ impl Script {
 /// Drops the client settings that cannot be relied on because they differ between `calls`.
 ///
 /// A script with several sets of credentials may choose one of them, or test that some are rejected.
+/// Differing files are dropped, except from unconditional calls that change the cluster. Differing `properties` are dropped from all calls.
 fn forget_differing_settings(calls: &mut [BrokerToolCall]) {
     let file = |call: &BrokerToolCall| call.file.as_ref().map(|file| file.as_str().to_owned());
     if calls.iter().any(|call| Some(file(call)) != calls.first().map(file)) {

@@ -1,4 +1,6 @@
 //! Calls of Kafka's own tools: `kafka-storage format`, `kafka-topics` and `kafka-server-start`.
+//!
+//! [`find_tool`] locates any tool among the words of a command.
 
 mod arguments;
 mod server;
@@ -33,7 +35,8 @@ pub(super) fn find_tool<'c>(command: &'c Command, tool: &str) -> Option<(&'c She
 
 /// Finds the first word that names a tool known to `lookup`, and returns the result of `lookup`, that word and the words after it.
 ///
-/// Returns `None` if the command only mentions the tool, as `echo` or `chmod` would.
+/// Returns `None` if the command only mentions the tool, as `echo` or `chmod` would, if it only starts other commands, or if
+/// the tool is in a comment.
 pub(super) fn find_any_tool<T>(
     command: &Command,
     lookup: impl Fn(&str) -> Option<T>,

@@ -39,6 +39,7 @@ impl<'s> SedCommands<'s> {
         let mut has_sample_lines = false;
         while let Some(line) = lines.next() {
             let position = if lines.peek().is_some() { LinePosition::Inner } else { last_position };
+            // `is_in_no_file` is true for any line of one character, so such lines are skipped.
             has_sample_lines |= line.as_str().len() > 1 && is_in_no_file(line);
             self.cycle(line, position, work, &mut out)?;
             if out.as_str().len() > MAX_TEXT_LENGTH {
@@ -98,6 +99,7 @@ impl<'s> SedCommands<'s> {
         for part in pattern_space.iter().map(Text::slice).chain(added_lines.iter().copied()) {
             *work = work.checked_sub(part.as_str().len())?;
             out.push(part);
+            // GNU `sed` keeps a missing final line break, unless `a` or `c` adds a line.
             if position != LinePosition::LastWithoutNewline || !added_lines.is_empty() {
                 out.push_decoded("\n", line.span());
             }

@@ -36,26 +36,36 @@ impl ServiceSection {
 
 /// Returns the settings in `[Service]`, and those before the first section header. A name with a space is not a header.
 fn service_settings(file: Slice<'_>) -> Vec<(String, Text)> {
-    section_settings(file, "Service", Some(0), |line| section_name(line).filter(|name| !name.contains(' ')))
+    section_settings(file, "Service", Preamble::Read, |line| {
+        section_name(line).filter(|name| !name.contains(' '))
+    })
 }
 
 /// Returns the settings in all `[Container]` sections of a Quadlet, as they are written.
 pub(in crate::script) fn container_settings(file: Slice<'_>) -> Vec<(String, Text)> {
-    section_settings(file, "Container", None, section_name)
+    section_settings(file, "Container", Preamble::Skip, section_name)
+}
+
+/// What to do with the settings before the first section header.
+#[derive(Clone, Copy)]
+enum Preamble {
+    Read,
+    Skip,
 }
 
 /// Returns the settings in all sections called `wanted`. `parse_header` returns the name of the section that a line starts.
-///
-/// The text before the first header is read from the offset `preamble_start`, or skipped if that is `None`.
 fn section_settings(
     file: Slice<'_>,
     wanted: &str,
-    preamble_start: Option<usize>,
+    preamble: Preamble,
     parse_header: fn(&str) -> Option<&str>,
 ) -> Vec<(String, Text)> {
     let mut entries = Vec::new();
     // Where the current section starts, or `None` if its settings are skipped.
-    let mut section_start = preamble_start;
+    let mut section_start = match preamble {
+        Preamble::Read => Some(0),
+        Preamble::Skip => None,
+    };
     for line in file.split(b'\n') {
         let Some(name) = parse_header(line.as_str()) else { continue };
         if let Some(start) = section_start {

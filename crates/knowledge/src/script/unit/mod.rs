@@ -13,7 +13,7 @@ pub(super) use file::container_settings;
 pub use file::settings;
 
 use super::wrapper::is_variable_name;
-use super::{Script, ShellOptions, parse};
+use super::{Command, Script, ShellOptions, parse};
 use exec_command::ExecCommand;
 use file::ServiceSection;
 use kraftlint_reading::hash::HashMap;
@@ -58,11 +58,15 @@ pub fn script(files: &[Text]) -> Script {
     for command in &mut script.commands {
         command.shell_syntax =
             command.words.first().and_then(|first| shell_syntax_by_place.remove(&first.span));
-        // The `.` that stands for an `EnvironmentFile=` runs nothing. It is recognised by having the same span as its argument.
-        command.only_starts_commands |=
-            command.program() == "." && command.words.first().is_some_and(|dot| dot.span == command.span);
+        // An environment file only has variables, so loading it runs nothing.
+        command.only_starts_commands |= loads_environment_file(command);
     }
     script
+}
+
+/// Returns `true` for the `.` that stands for an `EnvironmentFile=`. [`builtin_call`] gives that word the span of the whole command.
+fn loads_environment_file(command: &Command) -> bool {
+    command.program() == "." && command.words.first().is_some_and(|dot| dot.span == command.span)
 }
 
 /// Splits each `NAME=value`, and skips words without `=`.
@@ -78,6 +82,7 @@ fn exports(assignments: &[Text], values: &HashMap<&str, Slice<'_>>) -> Vec<Vec<T
     let mut commands = Vec::new();
     for (name, value) in names_and_values(assignments) {
         let assignment = value.text();
+        // Addresses are compared, because an earlier assignment may have the same text.
         if values.get(name).is_some_and(|last| std::ptr::eq(last.text(), assignment)) {
             commands.push(builtin_call("export", assignment));
         }
