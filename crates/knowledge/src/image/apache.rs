@@ -48,8 +48,9 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
     formatting: EntrypointFormatting::ClusterIdOnly,
     tools: ToolPaths {
         is_wrong_call: |program| {
-            !program.contains('/')
-                || (program.starts_with("/opt/kafka/") && !by_name::has_sh_extension(program))
+            let relies_on_path = !program.contains('/');
+            let lacks_extension = program.starts_with("/opt/kafka/") && !by_name::has_sh_extension(program);
+            relies_on_path || lacks_extension
         },
         ..ToolPaths::in_folder("/opt/kafka/bin/")
     },
@@ -127,6 +128,7 @@ const CONTENTS_OF_NATIVE: ImageContents = ImageContents {
 /// The cluster id that `configureDefaults` gives to every container without one.
 pub const CLUSTER_ID: &str = "5L6g3nShT-eMCtK--X86sw";
 
+/// Simulates the entrypoint: resolves the cluster id, and writes the variables or else the default file.
 fn start(run: &mut EntrypointRun<'_>) {
     // A blank file is treated as missing.
     run.result.is_server &= !run.has_blank_file;
@@ -142,6 +144,7 @@ fn start(run: &mut EntrypointRun<'_>) {
 }
 
 /// Follows the `configure` script, which derives the listeners and key stores from the advertised listeners.
+/// On a node that is only a controller, it derives no listeners, and unsets empty advertised ones.
 fn configure(run: &mut EntrypointRun<'_>) {
     let advertised = run.non_empty("KAFKA_ADVERTISED_LISTENERS");
     let is_controller = run.non_empty("KAFKA_PROCESS_ROLES").is_some_and(|r| r.as_str() == "controller");

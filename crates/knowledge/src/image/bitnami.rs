@@ -143,6 +143,8 @@ fn resolve_cluster_id(run: &mut EntrypointRun<'_>) {
 }
 
 /// Writes the properties that the scripts derive from the sample file and the variables.
+///
+/// If the image may have further defaults, the container counts as a server, and a gap is recorded.
 fn configure(run: &mut EntrypointRun<'_>) {
     let versions = run.versions;
     run.add_file(&kept_sample_settings(versions));

@@ -1,5 +1,5 @@
-//! Tells which version of Bitnami's scripts an image from 2023 has. The scripts changed twice in that year, and tags without a
-//! revision moved to the newer images.
+//! Tells which version of Bitnami's scripts an image has: how they choose between KRaft and ZooKeeper, and whether they edit a mounted
+//! file. The scripts changed twice in 2023, and tags without a revision moved to the newer images.
 //!
 //! Source: "Notable changes" in the README of bitnami/containers, `bitnami/kafka`.
 
@@ -42,20 +42,20 @@ impl BitnamiModeSelection {
         }
 
         let tag = image.tag?;
-        let (name, rest) = tag.split_once('-').unwrap_or((tag, ""));
+        let (release, suffix) = tag.split_once('-').unwrap_or((tag, ""));
         // A tag without a patch number points to the last patch release.
-        let name = match name {
+        let release = match release {
             "3.2" => "3.2.3",
             "3.3" => "3.3.2",
             "3.4" => "3.4.1",
-            name => name,
+            release => release,
         };
 
-        let changes = SCRIPT_CHANGES.iter().find(|changes| changes.release == name)?;
+        let changes = SCRIPT_CHANGES.iter().find(|changes| changes.release == release)?;
         let are_revisions_alike = changes.kraft_by_default == 0 && changes.without_defaults.is_none();
-        let revision = match rest.rsplit_once("-r") {
+        let revision = match suffix.rsplit_once("-r") {
             // Revision numbers restarted with Debian 12, as in `3.4.1-debian-12-r2`.
-            _ if rest.starts_with("debian-12") => LAST_REVISION,
+            _ if suffix.starts_with("debian-12") => LAST_REVISION,
             Some((_, number)) => number.parse().ok()?,
             // `bitnamilegacy` has the last revision, and all revisions of 3.5.0 behave alike. Any other tag may be any revision.
             None if image.namespace == "bitnamilegacy" || are_revisions_alike => LAST_REVISION,

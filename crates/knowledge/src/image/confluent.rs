@@ -186,6 +186,7 @@ const REFUSED_VARIABLES: [(&str, &str); 4] = [
     ("KAFKA_PORT", "port"),
 ];
 
+/// Simulates the entrypoint of cp-kafka.
 fn start(run: &mut EntrypointRun<'_>) {
     resolve_cluster_id(run);
     run.set_defaults(&[DEFAULT_LOG_DIRS]);
@@ -200,6 +201,7 @@ fn start(run: &mut EntrypointRun<'_>) {
     write_properties(run, key_in_cp_kafka);
 }
 
+/// Simulates the entrypoint of cp-server. Since 8.0, it also sets the key stores for a controller listener with TLS.
 fn start_server(run: &mut EntrypointRun<'_>) {
     resolve_cluster_id(run);
     run.set_defaults(&[DEFAULT_LOG_DIRS, ("KAFKA_CONFLUENT_BALANCER_ENABLE", "true")]);
@@ -215,6 +217,7 @@ fn start_server(run: &mut EntrypointRun<'_>) {
     write_properties(run, key_in_cp_server);
 }
 
+/// Simulates the entrypoint of confluent-local, which has defaults for a single combined node.
 fn start_local(run: &mut EntrypointRun<'_>) {
     run.result.is_server = true;
     run.read_cluster_id_or(CLUSTER_ID_OF_LOCAL);
@@ -244,20 +247,21 @@ fn resolve_cluster_id(run: &mut EntrypointRun<'_>) {
 }
 
 /// Returns `true` for a node that is only a controller. The images do not support roles before 7.4.
-fn is_controller(run: &EntrypointRun<'_>) -> bool {
+fn is_controller_only(run: &EntrypointRun<'_>) -> bool {
     run.non_empty("KAFKA_PROCESS_ROLES").is_some_and(|r| r.as_str() == "controller")
         && !run.versions.is_subset_of(VersionSet::before(CP_7_4))
 }
 
+/// Unsets an empty KAFKA_ADVERTISED_LISTENERS on a node that is only a controller.
 fn unset_empty_advertised_listeners(run: &mut EntrypointRun<'_>) {
-    if is_controller(run) && run.non_empty("KAFKA_ADVERTISED_LISTENERS").is_none() {
+    if is_controller_only(run) && run.non_empty("KAFKA_ADVERTISED_LISTENERS").is_none() {
         run.unset("KAFKA_ADVERTISED_LISTENERS");
     }
 }
 
-/// Derives KAFKA_LISTENERS from the advertised listeners if it is not set.
+/// Derives KAFKA_LISTENERS from the advertised listeners if it is not set, unless the node is only a controller.
 fn derive_listeners(run: &mut EntrypointRun<'_>) {
-    if is_controller(run) || run.non_empty("KAFKA_LISTENERS").is_some() {
+    if is_controller_only(run) || run.non_empty("KAFKA_LISTENERS").is_some() {
         return;
     }
     let Some(advertised) = run.non_empty("KAFKA_ADVERTISED_LISTENERS") else { return };

@@ -30,9 +30,8 @@ pub(super) fn key_in_cp_kafka(name: &str, versions: VersionSet) -> Option<String
     }
     let rest = name.strip_prefix("KAFKA_")?;
     // Up to 8.0, the list of exclusions lacks the comma between HEAP_OPTS and LOG4J_OPTS, so both become properties.
-    if SCRIPT_VARIABLES.contains(&rest)
-        || (tool == TemplateTool::Ub && matches!(rest, "HEAP_OPTS" | "LOG4J_OPTS"))
-    {
+    let is_excluded_since_8_1 = tool == TemplateTool::Ub && matches!(rest, "HEAP_OPTS" | "LOG4J_OPTS");
+    if is_excluded_since_8_1 || SCRIPT_VARIABLES.contains(&rest) {
         return None;
     }
     Some(mixed_case_key(rest, versions).unwrap_or_else(|| to_property_key(rest, tool)))
@@ -89,6 +88,7 @@ fn unescape_underscores(rest: &str, tool: TemplateTool) -> String {
     let chars: Vec<char> = rest.chars().collect();
     let is_word_char = |index: usize| chars.get(index).is_some_and(|c| *c != '_');
     let mut dotted = String::with_capacity(rest.len());
+    // The index after the last match of `ub`, which includes the character that follows the underscore.
     let mut match_end = 0;
     for (index, c) in chars.iter().enumerate() {
         let is_single_underscore =

@@ -1,5 +1,5 @@
 //! What is inside an image: the user that Kafka runs as, the folders that this user can write to, and the tools that a health check can
-//! call.
+//! call. For some programs that run next to Kafka, it also tells which tool can replace a missing one.
 //!
 //! Each image's file lists its contents, taken from the build files that it cites. A tool is missing if the build does not install it.
 
@@ -49,11 +49,9 @@ impl ImageContents {
 
     /// Returns `true` if the image lacks `tool` in all of `versions`.
     pub fn lacks_tool(&self, tool: &str, versions: VersionSet) -> bool {
-        let is_lacking = |(from, tools): &(VersionNumbers, &[&str])| {
-            tools.contains(&tool)
-                && (*from == FIRST_RELEASE || versions.is_subset_of(VersionSet::since(*from)))
-        };
-        self.missing_tools.iter().any(is_lacking)
+        let applies =
+            |from: VersionNumbers| from == FIRST_RELEASE || versions.is_subset_of(VersionSet::since(from));
+        self.missing_tools.iter().any(|(from, tools)| tools.contains(&tool) && applies(*from))
     }
 }
 

@@ -61,6 +61,16 @@ const CONTENTS: ImageContents = ImageContents {
 /// The cluster id that images of Debezium 3.2 and later give to every container without one.
 const CLUSTER_ID: &str = "ldlg5yhkQeWtnUrZrC6edg";
 
+/// The mode in which the entrypoint starts a node.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum StartMode {
+    Kraft,
+    ZooKeeper,
+    /// The image may contain releases that choose differently.
+    DependsOnRelease,
+}
+
+/// Simulates the entrypoint, which edits one of Kafka's sample files. Records a gap if the settings of that sample are unknown.
 fn start(run: &mut EntrypointRun<'_>) {
     if run.versions.is_subset_of(VersionSet::since((4, 0, 0))) {
         run.read_cluster_id_or(CLUSTER_ID);
@@ -68,10 +78,10 @@ fn start(run: &mut EntrypointRun<'_>) {
         run.read_cluster_id();
     }
 
-    let runs_kraft = runs_kraft(run);
-    configure(run, runs_kraft);
+    let mode = start_mode(run);
+    configure(run, mode);
     let has_known_sample =
-        runs_kraft == Some(true) && is_single_combined_node(run) && run.variables_gap.is_none();
+        mode == StartMode::Kraft && is_single_combined_node(run) && run.variables_gap.is_none();
     run.write(PropertyWriter::Lines, property_for_variable);
     // The sample file provides the settings that no variable has set.
     if has_known_sample {
@@ -80,8 +90,8 @@ fn start(run: &mut EntrypointRun<'_>) {
         run.add_file(&sample);
     }
 
-    run.result.is_server |= runs_kraft == Some(true);
-    if runs_kraft != Some(false) && !has_known_sample {
+    run.result.is_server |= mode == StartMode::Kraft;
+    if mode != StartMode::ZooKeeper && !has_known_sample {
         run.note_gap(
             run.anchor,
             GapCause::FileInImage,
@@ -100,18 +110,17 @@ fn is_single_combined_node(run: &EntrypointRun<'_>) -> bool {
         && run.non_empty("NODE_ROLE").is_none_or(|role| role.as_str() == "combined")
 }
 
-/// Whether the node starts in KRaft mode: always since Debezium 3.2, which has Kafka 4.0, and before that only with a CLUSTER_ID.
-/// `None` if that depends on the release.
-fn runs_kraft(run: &EntrypointRun<'_>) -> Option<bool> {
+/// Returns the node's mode. It is always KRaft since Debezium 3.2, which has Kafka 4.0, and before that only with a CLUSTER_ID.
+fn start_mode(run: &EntrypointRun<'_>) -> StartMode {
     let since_4 = VersionSet::since((4, 0, 0));
     if run.non_empty("CLUSTER_ID").is_some() || run.versions.is_subset_of(since_4) {
-        return Some(true);
+        return StartMode::Kraft;
     }
-    if run.versions.intersects(since_4) { None } else { Some(false) }
+    if run.versions.intersects(since_4) { StartMode::DependsOnRelease } else { StartMode::ZooKeeper }
 }
 
 /// Sets and unsets the `KAFKA_…` variables as the script does before it writes Kafka's file.
-fn configure(run: &mut EntrypointRun<'_>, runs_kraft: Option<bool>) {
+fn configure(run: &mut EntrypointRun<'_>, mode: StartMode) {
     const NOT_SETTINGS: [&str; 5] = [
         "KAFKA_PORT",
         "KAFKA_HOST_NAME",
@@ -121,11 +130,11 @@ fn configure(run: &mut EntrypointRun<'_>, runs_kraft: Option<bool>) {
     ];
 
     set_id_and_data_folder(run);
-    match runs_kraft {
-        Some(true) if run.non_empty("KAFKA_PROCESS_ROLES").is_none() => {
+    match mode {
+        StartMode::Kraft if run.non_empty("KAFKA_PROCESS_ROLES").is_none() => {
             run.set("KAFKA_PROCESS_ROLES", roles_of_sample(run));
         }
-        Some(false) => {
+        StartMode::ZooKeeper => {
             // Without ZOOKEEPER_CONNECT, the script uses the address of a linked container.
             let address =
                 run.non_empty("ZOOKEEPER_CONNECT").cloned().unwrap_or_else(|| Text::hole(run.anchor));

@@ -59,6 +59,7 @@ fn kafka_release(image: &ImageReference<'_>) -> Option<NamedReleases> {
     image.kafka_release().filter(|named| names_kafka || !named.is_before_catalog)
 }
 
+/// Returns the contents of Strimzi's images and of Ubuntu's for Kafka 3.9. Those of the others are unknown.
 fn contents(image: &ImageReference<'_>, versions: VersionSet) -> Option<&'static ImageContents> {
     match image.namespace {
         "strimzi" if image.version_numbers().first().is_some_and(|major| *major >= 1) => Some(&STRIMZI_1),

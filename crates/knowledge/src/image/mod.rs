@@ -6,6 +6,7 @@
 mod apache;
 mod bitnami;
 mod bitnami_keys;
+mod bitnami_login;
 pub mod bitnami_scripts;
 mod bitnami_security;
 mod configure_script;
@@ -36,7 +37,7 @@ pub mod variable;
 mod wurstmeister;
 
 pub use apache::CLUSTER_ID as APACHE_CLUSTER_ID;
-pub use bitnami_security::{SaslListenerPurpose, login_module};
+pub use bitnami_login::{SaslListenerPurpose, login_module};
 pub use environment::ContainerEnvironment;
 pub use facts::{ImageFacts, WrittenFolders};
 pub use java::ImageJvm;

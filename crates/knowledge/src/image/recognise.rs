@@ -60,6 +60,8 @@ pub fn identify(reference: &Text, aliases: &[(String, Family)]) -> &'static Imag
 }
 
 /// Looks `image` up in the user's aliases, then among the known tags, and then among the known repositories.
+///
+/// Any other image is classified by its name alone: as another broker, as a tool, or as unknown.
 fn find_facts(image: &ImageReference<'_>, aliases: &[(String, Family)]) -> &'static ImageFacts {
     for (alias, family) in aliases {
         if has_repository(image, alias) {
@@ -132,7 +134,7 @@ mod tests {
     use super::*;
     use kraftlint_reading::source::{FileId, Span};
 
-    fn image(s: &str) -> (Family, String) {
+    fn family_and_versions(s: &str) -> (Family, String) {
         let aliases = [("corp/broker".to_owned(), Family::Bitnami)];
         let i = recognise(&Text::decoded(s, Span { file: FileId(0), start: 0, end: 1 }), &aliases);
         (i.family(), if i.is_before_3_0 { "before 3.0".to_owned() } else { i.versions.describe() })
@@ -165,7 +167,7 @@ mod tests {
             ("othercorp/broker", Family::Unknown, "3.0 and later"),
             ("docker.redpanda.com/redpandadata/redpanda:v23", Family::NotKafka, "3.0 and later"),
         ] {
-            assert_eq!(image(reference), (family, versions.to_owned()), "{reference}");
+            assert_eq!(family_and_versions(reference), (family, versions.to_owned()), "{reference}");
         }
     }
 }

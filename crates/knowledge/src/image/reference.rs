@@ -52,6 +52,7 @@ impl<'r> ImageReference<'r> {
     /// Returns `true` if the image is pulled from Docker Hub.
     pub fn is_from_docker_hub(&self) -> bool {
         let first = self.repository.split_once('/').map(|(first, _)| first);
+        // The first segment is a registry if it looks like a host name, and otherwise a namespace on Docker Hub.
         let host = first.filter(|first| first.contains(['.', ':']) || *first == "localhost");
         host.is_none_or(|h| matches!(h, "docker.io" | "index.docker.io" | "registry-1.docker.io"))
     }
@@ -87,6 +88,7 @@ impl<'r> ImageReference<'r> {
         let tag = tag.strip_prefix('v').unwrap_or(tag);
         let end = tag.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(tag.len());
         let rest = tag.get(end..).unwrap_or("");
+        // In `3.6${SUFFIX}`, the unknown part may continue the number.
         if rest.starts_with(HOLE) {
             return Vec::new();
         }
@@ -119,6 +121,10 @@ mod tests {
                 "{reference}"
             );
         }
+    }
+
+    #[test]
+    fn reads_the_numbers_of_a_tag() {
         assert_eq!(ImageReference::parse("a/b:3.6-x").version_numbers(), [3, 6]);
         assert!(ImageReference::parse("a/b:3.6\u{fdd0}").version_numbers().is_empty());
     }

@@ -51,9 +51,9 @@ pub fn sample_file(path: &str, versions: VersionSet) -> Option<String> {
 
 /// Returns the settings of the KRaft sample at `path`. In 4.0, it moved from `config/kraft/` to `config/`, and lost its static voters.
 fn sample_settings(path: &str, versions: VersionSet) -> Option<Vec<(&'static str, &'static str)>> {
-    let is_kraft_3 = versions.is_subset_of(VersionSet::between((3, 3, 0), (4, 0, 0)));
+    let is_3_3_to_3_9 = versions.is_subset_of(VersionSet::between((3, 3, 0), (4, 0, 0)));
     let is_since_4 = versions.is_subset_of(VersionSet::since((4, 0, 0)));
-    if is_kraft_3 && path.ends_with("config/kraft/server.properties") {
+    if is_3_3_to_3_9 && path.ends_with("config/kraft/server.properties") {
         return Some(default_file(versions));
     }
     if !is_since_4 || !path.ends_with("config/server.properties") {

@@ -76,11 +76,12 @@ fn is_entrypoint(command: &Command) -> bool {
 /// Returns `true` if a condition decides whether `script` reaches the entrypoint.
 pub fn guards_entrypoint(script: &Script) -> bool {
     let Some(entrypoint) = find_entrypoint(script) else { return false };
-    let next = before_entrypoint(script).skip(1).chain([entrypoint]);
+    let successors = before_entrypoint(script).skip(1).chain([entrypoint]);
     entrypoint.is_conditional
-        || before_entrypoint(script).zip(next).any(|(command, next)| may_end_script(command, next))
+        || before_entrypoint(script).zip(successors).any(|(command, next)| may_end_script(command, next))
 }
 
+/// Returns `true` if `command`, which `next` follows, is a conditional `exit` or a test whose failure ends the script.
 fn may_end_script(command: &Command, next: &Command) -> bool {
     // With `set -e`, a failed test ends the script, unless it only chooses a branch.
     let is_bare_test = script::is_test_command(command) && command.stops_on_failure && !next.is_conditional;
@@ -126,9 +127,11 @@ fn keeps_variables(command: &Command, exported: &HashSet<&str>) -> bool {
     if command.has_own_shell || is_plain_unset(command) {
         return true;
     }
+    // Which variables these commands change is not followed.
     if matches!(command.program(), "." | "read" | "source" | "unset") {
         return false;
     }
+    // `export NAME` passes on a value that was set elsewhere.
     if command.is_export && command.assignments.is_empty() {
         return false;
     }

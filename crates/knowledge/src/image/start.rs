@@ -228,7 +228,7 @@ impl<'c> EntrypointRun<'c> {
         }
     }
 
-    /// Writes each variable that has a key according to `variable_to_key` to Kafka's file.
+    /// Writes each variable that has a key according to `variable_to_key` to Kafka's file, and removes it from the environment.
     pub(super) fn write(
         &mut self,
         writer: PropertyWriter,
@@ -247,6 +247,7 @@ impl<'c> EntrypointRun<'c> {
     }
 
     /// Writes the line `key=value` for `variable`, and records the settings that Kafka reads from it.
+    /// A variable that the user set also marks the container as a server.
     fn write_variable(
         &mut self,
         writer: PropertyWriter,
@@ -276,7 +277,7 @@ impl<'c> EntrypointRun<'c> {
         }
     }
 
-    /// Returns `value` with holes for the parts that may be different in the written file.
+    /// Returns `value` with holes for the parts that may be different in the written file. Records a gap if `sed` gets a backslash.
     fn written_value(&mut self, writer: PropertyWriter, mut value: Text) -> Text {
         // A person replaces a placeholder such as `{HOST_IP}`, and wurstmeister's script replaces `_{HOSTNAME_COMMAND}`.
         if memchr::memchr2(b'{', b'<', value.as_str().as_bytes()).is_some() {
@@ -314,6 +315,7 @@ impl<'c> EntrypointRun<'c> {
         let origin = source.origin;
         let mut settings = vec![source.into_setting(key, first.value)];
         settings.extend(rest.map(|property| Setting::new(property.key, property.value, origin)));
+        // A trailing backslash joins the next line of the file to the value. With `SpacedLines`, that line is blank.
         if let (Some(last), Some(span)) = (settings.last_mut(), trailing_backslash)
             && writer != PropertyWriter::SpacedLines
         {
@@ -332,6 +334,7 @@ impl<'c> EntrypointRun<'c> {
         }
     }
 
+    /// Adds `setting` to the result, with an unknown value if it conflicts with a setting that was written in no known order.
     fn record(&mut self, writer: PropertyWriter, mut setting: Setting) {
         // If two variables become the same key, the order of a hash map decides which is written last, so the value is unknown.
         if writer != PropertyWriter::Sed

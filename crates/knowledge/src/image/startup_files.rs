@@ -44,9 +44,11 @@ pub fn is_read_at_start(file: &str) -> bool {
         return name.starts_with("kafka-") || matches!(name, "bash" | "dub" | "java" | "ub");
     }
     let mut vendor_images = IMAGES.iter().filter(|image| image.whole_entrypoint.is_some());
-    name.has_hole()
-        || has_start_scripts(file)
-        || (file != "/opt" && vendor_images.any(|image| may_read_from(image, file)))
+    if name.has_hole() || has_start_scripts(file) {
+        return true;
+    }
+    // `/opt` itself does not count, although the folders that the images read are below it.
+    file != "/opt" && vendor_images.any(|image| may_read_from(image, file))
 }
 
 pub(super) fn is_jar_or_store(file: &str) -> bool {
@@ -77,7 +79,8 @@ pub fn replaces_scripts(target: &str) -> bool {
     const PROGRAM_FOLDERS: [&str; 3] = ["/opt/kafka/bin", "/usr/bin", "/usr/local/bin"];
     // No image runs a script with another name by itself, such as `/scripts/topics.sh`.
     const START_SCRIPT_WORDS: [&str; 7] = ["entrypoint", "start", "run", "launch", "kafdrop", "/bin/", ".d/"];
-    let is_data = || ["/config", "/certs", "/ssl", "/libs", "/data"].iter().any(|part| target.contains(part));
+    let is_in_data_folder =
+        || ["/config", "/certs", "/ssl", "/libs", "/data"].iter().any(|part| target.contains(part));
 
     // A logging configuration may lie in a script folder, but is not a script.
     if path::file_name(target).contains("log4j") && !by_name::has_sh_extension(target) {
@@ -88,7 +91,7 @@ pub fn replaces_scripts(target: &str) -> bool {
     }
 
     let mut folders = IMAGES.iter().flat_map(|image| image.script_folders).chain(&PROGRAM_FOLDERS);
-    if folders.any(|folder| path::is_below(target, folder)) && !is_data() {
+    if folders.any(|folder| path::is_below(target, folder)) && !is_in_data_folder() {
         return true;
     }
     if matches!(target.trim_end_matches('/'), "/opt/kafka" | "/opt/bitnami" | "/opt/bitnami/kafka") {

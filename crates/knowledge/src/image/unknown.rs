@@ -1,4 +1,5 @@
 //! An unknown image. If its variables follow the naming convention of a known image, they are converted in the same way.
+//! Its Kafka release and its family are guessed from its tag, mounts and variables.
 
 use super::facts::ImageFacts;
 use super::reference::ImageReference;
@@ -10,6 +11,7 @@ use crate::kafka::version::NamedReleases;
 pub(super) const UNKNOWN: ImageFacts =
     ImageFacts { release_of_tag: guess_release, simulate_entrypoint: start, ..ImageFacts::NONE };
 
+/// Reads the cluster id, and converts the variables if they follow a known convention and no file is mounted.
 fn start(run: &mut EntrypointRun<'_>) {
     run.read_cluster_id();
     let names = run.received().filter(|v| v.value.is_some()).map(|v| v.name.as_str());
@@ -36,7 +38,8 @@ fn guess_release(image: &ImageReference<'_>) -> Option<NamedReleases> {
     let number = image.version();
     // A number far beyond the catalog is more likely the image's own version, but 5.x is an old Confluent release.
     let newer = NewerRelease::parse(number).or_else(|| NewerRelease::parse_confluent(number));
-    if newer.is_some_and(|newer| !newer.directly_follows_catalog()) && !number.starts_with('5') {
+    let is_far_beyond_catalog = newer.is_some_and(|newer| !newer.directly_follows_catalog());
+    if is_far_beyond_catalog && !number.starts_with('5') {
         return None;
     }
     match NamedReleases::guess(number) {

@@ -27,13 +27,13 @@ pub fn is_server_variable(name: &str) -> bool {
 /// The prefixes of all images: each one once, and the longest first.
 pub fn prefixes() -> &'static [&'static str] {
     static PREFIXES: LazyLock<Vec<&str>> = LazyLock::new(|| {
-        let mut all: Vec<&str> = Vec::new();
+        let mut prefixes: Vec<&str> = Vec::new();
         for prefix in IMAGES.iter().filter_map(|image| image.prefix) {
-            if !all.contains(&prefix) {
-                all.insert(all.partition_point(|other| other.len() > prefix.len()), prefix);
+            if !prefixes.contains(&prefix) {
+                prefixes.insert(prefixes.partition_point(|other| other.len() > prefix.len()), prefix);
             }
         }
-        all
+        prefixes
     });
     &PREFIXES
 }

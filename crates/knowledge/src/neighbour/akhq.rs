@@ -3,8 +3,8 @@
 use super::table::{maps_prefix, sets_key, unread};
 use super::{DEFAULTS, KnownProgram, ProgramConnection, RequiredVariables, WithoutVariable, require_one_of};
 
-const fn connection(servers: &'static str) -> ProgramConnection {
-    ProgramConnection::with_kafka_keys(servers, &["properties."])
+const fn cluster_connection(servers_key: &'static str) -> ProgramConnection {
+    ProgramConnection::with_kafka_keys(servers_key, &["properties."])
 }
 
 const NOT_INDENTED: &str = "The Kafka client only gets the settings that are indented below `properties`.";
@@ -21,8 +21,8 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     config_paths: &["/app/application.yml"],
     file_variables: &["AKHQ_CONFIGURATION"],
     connections: &[
-        connection("akhq.connections.*.properties.bootstrap.servers"),
-        connection("kafkahq.connections.*.properties.bootstrap.servers"),
+        cluster_connection("akhq.connections.*.properties.bootstrap.servers"),
+        cluster_connection("kafkahq.connections.*.properties.bootstrap.servers"),
     ],
     required_variables: &[RequiredVariables {
         alternative_key: "akhq.configuration",

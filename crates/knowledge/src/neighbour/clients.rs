@@ -1,4 +1,5 @@
-//! The key prefixes with which a program configures its embedded Kafka clients.
+//! The key prefixes with which a program configures its embedded Kafka clients, and the translation of its keys and variables,
+//! including Spring's own property names, to Kafka's keys.
 
 use super::{PROGRAMS, key_pattern, variables};
 use crate::kafka::catalog::{self, ConfigScope};
@@ -126,6 +127,7 @@ fn kafka_key_of_spring_property<'k>(name: &'k str, value: &str) -> Option<&'k st
         key.bytes().filter(|b| !matches!(b, b'.' | b'-' | b'_')).map(|b| b.to_ascii_lowercase())
     }
 
+    // A size only reaches Kafka unchanged if it has no unit.
     let is_number = value.trim().bytes().all(|b| b.is_ascii_digit());
     let sizes: &[&str] = if is_number { &SIZES } else { &[] };
     let key = KEYS.iter().chain(sizes).copied().find(|key| letters(key).eq(letters(name)))?;
@@ -153,7 +155,7 @@ mod tests {
 
     #[test]
     fn knows_what_variables_set_for_clients() {
-        let all = |name: &str| {
+        let describe_setting = |name: &str| {
             of_variable(name, "").map(|found| {
                 let kinds: Vec<&str> = found.kinds.iter().map(|kind| kind.name()).collect();
                 format!("{} {}", kinds.join(" "), found.key)
@@ -169,7 +171,7 @@ mod tests {
             ("CONNECT_BOOTSTRAP_SERVERS", None),
             ("CONNECT_PRODUCER_", None),
         ] {
-            assert_eq!(all(name).as_deref(), found, "{name}");
+            assert_eq!(describe_setting(name).as_deref(), found, "{name}");
         }
     }
 }

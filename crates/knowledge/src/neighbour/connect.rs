@@ -20,7 +20,7 @@ const CONNECTIONS: &[ProgramConnection] = &[
 ];
 
 /// An internal topic, which is only created if `name_key` is set. `key` has its replication factor, and `default` applies without it.
-const fn topic(name_key: &'static str, key: &'static str, default: u32) -> ProgramTopic {
+const fn internal_topic(name_key: &'static str, key: &'static str, default: u32) -> ProgramTopic {
     ProgramTopic {
         created: TopicCreationTime::IfKeySet(name_key),
         factor_key: key,
@@ -101,9 +101,9 @@ pub const CONNECT: KnownProgram = KnownProgram {
     ],
     // The defaults come from Connect's `DistributedConfig`, not from the broker.
     topics: &[
-        topic("config.storage.topic", "config.storage.replication.factor", 3),
-        topic("offset.storage.topic", "offset.storage.replication.factor", 3),
-        topic("status.storage.topic", "status.storage.replication.factor", 3),
+        internal_topic("config.storage.topic", "config.storage.replication.factor", 3),
+        internal_topic("offset.storage.topic", "offset.storage.replication.factor", 3),
+        internal_topic("status.storage.topic", "status.storage.replication.factor", 3),
     ],
     group: Some(GROUP),
     // Up to 5.5, the image included several of Confluent's connectors.
@@ -192,10 +192,10 @@ pub const DEBEZIUM: KnownProgram = KnownProgram {
         },
     ],
     topics: &[
-        topic("config.storage.topic", "config.storage.replication.factor", 1),
-        topic("offset.storage.topic", "offset.storage.replication.factor", 1),
+        internal_topic("config.storage.topic", "config.storage.replication.factor", 1),
+        internal_topic("offset.storage.topic", "offset.storage.replication.factor", 1),
         // The status topic has a default name, so it is created whenever the config topic is.
-        topic("config.storage.topic", "status.storage.replication.factor", 1),
+        internal_topic("config.storage.topic", "status.storage.replication.factor", 1),
     ],
     group: Some(WorkerGroup {
         id: with_default("group.id", "1"),

@@ -7,7 +7,7 @@ use super::{
     require_one_of,
 };
 
-const fn topic(key: &'static str) -> ProgramTopic {
+const fn topics_with_factor(key: &'static str) -> ProgramTopic {
     ProgramTopic { created: TopicCreationTime::Always, factor_key: key, default_factor: None }
 }
 
@@ -38,9 +38,9 @@ pub const PROGRAM: KnownProgram = KnownProgram {
     ],
     topics: &[
         // The start script waits for as many brokers as this factor.
-        topic("confluent.controlcenter.replication.factor"),
-        topic("confluent.controlcenter.internal.topics.replication"),
-        topic("confluent.controlcenter.command.topic.replication"),
+        topics_with_factor("confluent.controlcenter.replication.factor"),
+        topics_with_factor("confluent.controlcenter.internal.topics.replication"),
+        topics_with_factor("confluent.controlcenter.command.topic.replication"),
     ],
     ..DEFAULTS
 };

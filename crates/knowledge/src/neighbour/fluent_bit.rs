@@ -2,8 +2,8 @@
 
 use super::{DEFAULTS, KnownProgram, ProgramConnection, SchemeHandling};
 
-const fn plugin(servers: &'static str) -> ProgramConnection {
-    ProgramConnection::with_kafka_keys(servers, &["rdkafka."])
+const fn plugin_connection(servers_key: &'static str) -> ProgramConnection {
+    ProgramConnection::with_kafka_keys(servers_key, &["rdkafka."])
 }
 
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
@@ -13,7 +13,10 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     config_paths: &["/fluent-bit/etc/fluent-bit.yaml", "/fluent-bit/etc/fluent-bit.conf"],
     // The client library is librdkafka.
     scheme: SchemeHandling::MustMatch,
-    connections: &[plugin("pipeline.inputs.*.brokers"), plugin("pipeline.outputs.*.brokers")],
+    connections: &[
+        plugin_connection("pipeline.inputs.*.brokers"),
+        plugin_connection("pipeline.outputs.*.brokers"),
+    ],
     first_release_for_kafka_4: &[2],
     ..DEFAULTS
 };

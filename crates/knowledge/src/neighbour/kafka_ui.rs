@@ -8,8 +8,8 @@ use super::{
     require_one_of,
 };
 
-const fn cluster(servers: &'static str) -> ProgramConnection {
-    ProgramConnection::with_kafka_keys(servers, &["properties."])
+const fn cluster_connection(servers_key: &'static str) -> ProgramConnection {
+    ProgramConnection::with_kafka_keys(servers_key, &["properties."])
 }
 
 /// Requires kafka-ui's own variable for the bootstrap servers if `foreign_variable`, which only other programs read, is set.
@@ -43,8 +43,8 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     // See `DynamicConfigOperations`.
     dynamic_config_variable: "DYNAMIC_CONFIG_ENABLED",
     connections: &[
-        cluster("kafka.clusters.*.bootstrapservers"),
-        cluster("kafka.clusters.*.bootstrap.servers"),
+        cluster_connection("kafka.clusters.*.bootstrapservers"),
+        cluster_connection("kafka.clusters.*.bootstrap.servers"),
     ],
     required_variables: &[
         required_instead_of("KAFKA_BOOTSTRAP_SERVERS"),

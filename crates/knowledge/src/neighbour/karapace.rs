@@ -81,7 +81,8 @@ pub fn is_only_proxy<'w>(
     mut command: impl Iterator<Item = &'w str>,
     is_enabled: impl Fn(&str) -> bool,
 ) -> bool {
-    !is_enabled("karapace.registry")
-        && (is_enabled("karapace.rest")
-            || command.any(|word| matches!(word, "rest" | "karapace.kafka_rest_apis")))
+    if is_enabled("karapace.registry") {
+        return false;
+    }
+    is_enabled("karapace.rest") || command.any(|word| matches!(word, "rest" | "karapace.kafka_rest_apis"))
 }

@@ -3,8 +3,8 @@
 use super::table::NO_PREFIX;
 use super::{DEFAULTS, KnownProgram, ProgramConnection};
 
-const fn plugin(servers: &'static str) -> ProgramConnection {
-    ProgramConnection::with_kafka_keys(servers, &[NO_PREFIX])
+const fn plugin_connection(servers_key: &'static str) -> ProgramConnection {
+    ProgramConnection::with_kafka_keys(servers_key, &[NO_PREFIX])
 }
 
 pub(crate) const PROGRAM: KnownProgram = KnownProgram {
@@ -12,6 +12,9 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     images: &["logstash"],
     file_extensions: &[".conf"],
     config_paths: &["/usr/share/logstash/pipeline/*.conf"],
-    connections: &[plugin("input.kafka.*.bootstrap.servers"), plugin("output.kafka.*.bootstrap.servers")],
+    connections: &[
+        plugin_connection("input.kafka.*.bootstrap.servers"),
+        plugin_connection("output.kafka.*.bootstrap.servers"),
+    ],
     ..DEFAULTS
 };

@@ -7,7 +7,7 @@ use super::table::NO_PREFIX;
 use super::{DEFAULTS, KnownProgram, ProgramConnection, ProgramTopic, PropertiesParser};
 
 /// Topics whose replication factor is in `key`, and is `default` without it.
-const fn topic(created: TopicCreationTime, key: &'static str, default: u32) -> ProgramTopic {
+const fn topics_with_factor(created: TopicCreationTime, key: &'static str, default: u32) -> ProgramTopic {
     ProgramTopic { created, factor_key: key, default_factor: Some(default) }
 }
 
@@ -20,13 +20,13 @@ pub const PROGRAM: KnownProgram = KnownProgram {
     connections: &[ProgramConnection::with_kafka_keys("*.bootstrap.servers", &[TOP_LEVEL, NO_PREFIX])],
     // See `MirrorSourceConfig`, `MirrorCheckpointConfig`, `MirrorHeartbeatConfig` and `DistributedConfig`.
     topics: &[
-        topic(AtTarget, "replication.factor", 2),
-        topic(AtTarget, "heartbeats.topic.replication.factor", 3),
-        topic(AtTarget, "checkpoints.topic.replication.factor", 3),
-        topic(AtSource, "offset-syncs.topic.replication.factor", 3),
-        topic(AtTarget, "config.storage.replication.factor", 3),
-        topic(AtTarget, "offset.storage.replication.factor", 3),
-        topic(AtTarget, "status.storage.replication.factor", 3),
+        topics_with_factor(AtTarget, "replication.factor", 2),
+        topics_with_factor(AtTarget, "heartbeats.topic.replication.factor", 3),
+        topics_with_factor(AtTarget, "checkpoints.topic.replication.factor", 3),
+        topics_with_factor(AtSource, "offset-syncs.topic.replication.factor", 3),
+        topics_with_factor(AtTarget, "config.storage.replication.factor", 3),
+        topics_with_factor(AtTarget, "offset.storage.replication.factor", 3),
+        topics_with_factor(AtTarget, "status.storage.replication.factor", 3),
     ],
     ..DEFAULTS
 };

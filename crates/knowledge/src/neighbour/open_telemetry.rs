@@ -3,9 +3,9 @@
 use super::login::OwnLoginKeys;
 use super::{DEFAULTS, KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling};
 
-const fn component(servers: &'static str) -> ProgramConnection {
+const fn component_connection(servers_key: &'static str) -> ProgramConnection {
     ProgramConnection::with_own_keys(
-        servers,
+        servers_key,
         OwnLoginKeys {
             sasl_switch: None,
             user: "auth.sasl.username",
@@ -35,7 +35,7 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     scheme: SchemeHandling::Invalid,
     // See `pkg/kgo/client.go` in franz-go.
     has_default_port: true,
-    connections: &[component("receivers.*.brokers"), component("exporters.*.brokers")],
+    connections: &[component_connection("receivers.*.brokers"), component_connection("exporters.*.brokers")],
     protocol_version: Some(ProtocolVersionKey {
         keys: &["protocol_version"],
         lowest_supported: &[0, 11],

@@ -43,7 +43,7 @@ fn without_release(name: &str) -> &str {
     }
 }
 
-/// Returns the program that a property file with these keys is for.
+/// Returns the program that a property file with these keys is for: the first with an identifying key and no excluding key.
 pub fn of_keys(keys: &[&str]) -> Option<&'static KnownProgram> {
     // Fast path: the first two bytes rule out most patterns, apart from `ARROW`, which matches anywhere in a key.
     let starts = HashSet::from_iter(keys.iter().map(|key| key.as_bytes().first_chunk::<2>()));
@@ -102,7 +102,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn recognises_programs() {
+    fn recognises_programs_by_image() {
         for (image, name) in [
             ("confluentinc/cp-kafka-connect:7.6.1", "Kafka Connect"),
             ("quay.io/debezium/connect:3.0", "Debezium's Kafka Connect"),
@@ -114,6 +114,10 @@ mod tests {
         for image in ["corp/console:1", "apache/kafka", "grafana/grafana"] {
             assert!(of_image(image).is_none(), "{image}");
         }
+    }
+
+    #[test]
+    fn recognises_mirror_maker_by_an_arrow() {
         assert_eq!(of_keys(&["clusters", "a->b.enabled"]).map(|p| p.name), Some("MirrorMaker"));
     }
 }

@@ -4,9 +4,9 @@ use super::login::OwnLoginKeys;
 use super::release::ReleaseRange;
 use super::{DEFAULTS, KnownProgram, ProgramConnection, ProtocolVersionKey, SchemeHandling};
 
-const fn plugin(servers: &'static str) -> ProgramConnection {
+const fn plugin_connection(servers_key: &'static str) -> ProgramConnection {
     ProgramConnection::with_own_keys(
-        servers,
+        servers_key,
         OwnLoginKeys {
             sasl_switch: None,
             user: "sasl_username",
@@ -26,7 +26,10 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     config_paths: &["/etc/telegraf/telegraf.conf"],
     // The client library is sarama.
     scheme: SchemeHandling::Invalid,
-    connections: &[plugin("inputs.kafka_consumer.*.brokers"), plugin("outputs.kafka.*.brokers")],
+    connections: &[
+        plugin_connection("inputs.kafka_consumer.*.brokers"),
+        plugin_connection("outputs.kafka.*.brokers"),
+    ],
     protocol_version: Some(ProtocolVersionKey {
         keys: &["version", "kafka_version"],
         lowest_supported: &[0, 11],

@@ -1,4 +1,5 @@
-//! The names of the variables, keys and options that hold a client's bootstrap servers or message size limit, in any program.
+//! The names of the variables, keys and options that hold a client's bootstrap servers or message size limit, in any program,
+//! and the conversions with which such names are compared.
 //!
 //! For the variables of a Kafka server, see [`crate::image::variable`].
 

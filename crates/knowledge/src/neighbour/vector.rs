@@ -3,9 +3,9 @@
 use super::login::OwnLoginKeys;
 use super::{DEFAULTS, KnownProgram, ProgramConnection, SchemeHandling, ValueRewrite};
 
-const fn component(servers: &'static str) -> ProgramConnection {
+const fn component_connection(servers_key: &'static str) -> ProgramConnection {
     ProgramConnection::with_own_keys(
-        servers,
+        servers_key,
         OwnLoginKeys {
             sasl_switch: Some("sasl.enabled"),
             user: "sasl.username",
@@ -25,7 +25,10 @@ pub(crate) const PROGRAM: KnownProgram = KnownProgram {
     config_paths: &["/etc/vector/vector.toml", "/etc/vector/vector.yaml", "/etc/vector/vector.yml"],
     // The client library is librdkafka.
     scheme: SchemeHandling::MustMatch,
-    connections: &[component("sources.*.bootstrap_servers"), component("sinks.*.bootstrap_servers")],
+    connections: &[
+        component_connection("sources.*.bootstrap_servers"),
+        component_connection("sinks.*.bootstrap_servers"),
+    ],
     value_rewrites: &[ValueRewrite::DollarInFile],
     ..DEFAULTS
 };

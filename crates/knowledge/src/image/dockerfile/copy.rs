@@ -80,7 +80,8 @@ impl CopyContext<'_> {
             return true;
         }
         // `COPY server.properties /opt/kafka/config` is unlikely to drop the file's extension.
-        !target_name.contains('.') && (name.contains('*') || ends_with_any(name, &[".properties", ".jar"]))
+        let keeps_its_name = name.contains('*') || ends_with_any(name, &[".properties", ".jar"]);
+        keeps_its_name && !target_name.contains('.')
     }
 
     /// Returns a mount for `*.properties` in the target of an `ADD` that unpacks a local archive, which may replace those files.

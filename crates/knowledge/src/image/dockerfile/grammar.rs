@@ -1,4 +1,4 @@
-//! Splits a Dockerfile into instructions.
+//! Splits a Dockerfile into instructions with their here-documents, and parses arguments that are commands or JSON lists.
 
 use kraftlint_reading::container::CommandWords;
 use kraftlint_reading::text::{Slice, Text};
@@ -146,6 +146,7 @@ impl<'t> LineCursor<'t> {
 /// The delimiters of the here-documents that start on a line, and whether each has quotes. `<<` must begin a word.
 fn heredoc_delimiters(line: &str) -> impl Iterator<Item = (String, bool)> {
     let mut quote = None;
+    // Split at white space outside quotes.
     let words = line.split(move |c: char| {
         match quote {
             None if matches!(c, '"' | '\'') => quote = Some(c),
@@ -155,6 +156,7 @@ fn heredoc_delimiters(line: &str) -> impl Iterator<Item = (String, bool)> {
         quote.is_none() && c.is_whitespace()
     });
     words.filter_map(|word| {
+        // A file descriptor may come first, as in `3<<EOF`.
         let word = word.trim_start_matches(|c: char| c.is_ascii_digit()).strip_prefix("<<")?;
         let word = word.strip_prefix('-').unwrap_or(word);
         let name = word.replace(['"', '\'', '\\'], "");

@@ -1,5 +1,5 @@
 //! The result of building a Dockerfile: the base image, the variables, what its containers start, and where it
-//! copies the user's files.
+//! copies the user's files. Also lists the scripts and copied paths of all stages, without building them.
 //!
 //! This covers only as much of BuildKit's grammar as needed (`frontend/dockerfile/parser`, `shell/lex.go`).
 
@@ -194,12 +194,12 @@ pub fn read_file(
 /// Like [`read_file`], but for text that may be a part of another file.
 pub fn read(text: Slice<'_>, build: &ServiceBuild, is_folder: &dyn Fn(&str) -> bool) -> Option<BuiltImage> {
     let escape = escape_character(text.as_str());
-    let all = instructions(text, escape);
-    let (head, body) = all.split_at(all.iter().position(|instruction| instruction.name == "FROM")?);
+    let parsed = instructions(text, escape);
+    let (head, body) = parsed.split_at(parsed.iter().position(|instruction| instruction.name == "FROM")?);
     let mut global = DockerfileVariables::new(escape);
     let empty = DockerfileVariables::new(escape);
     for instruction in head.iter().filter(|instruction| instruction.name == "ARG") {
-        global.declare(instruction.arguments.slice(), build, &empty);
+        global.apply_arg(instruction.arguments.slice(), build, &empty);
     }
 
     let chain = stage_chain(body, build, &global)?;
@@ -213,16 +213,17 @@ pub fn read(text: Slice<'_>, build: &ServiceBuild, is_folder: &dyn Fn(&str) -> b
 /// The commands of each `RUN`, in all stages.
 pub fn scripts(file: FileId, source: &str) -> Vec<Script> {
     let text = script::text_of(file, source);
-    let all = instructions(text.slice(), escape_character(text.as_str()));
-    let runs = all.iter().filter(|instruction| instruction.name == "RUN");
+    let parsed = instructions(text.slice(), escape_character(text.as_str()));
+    let runs = parsed.iter().filter(|instruction| instruction.name == "RUN");
     runs.map(|run| script::parse_words(run.script().slice())).collect()
 }
 
 /// The paths and patterns that any stage of a Dockerfile copies from its context, as they are written.
 pub fn copied_patterns(text: Slice<'_>) -> Vec<Text> {
-    let all = instructions(text, escape_character(text.as_str()));
+    let parsed = instructions(text, escape_character(text.as_str()));
     let mut patterns = Vec::new();
-    for instruction in all.iter().filter(|instruction| matches!(instruction.name.as_str(), "COPY" | "ADD")) {
+    for instruction in parsed.iter().filter(|instruction| matches!(instruction.name.as_str(), "COPY" | "ADD"))
+    {
         let rest = instruction.arguments.slice();
         let mut words =
             json_list(rest).unwrap_or_else(|| rest.split(b' ').map(|word| word.trim().to_text()).collect());
@@ -243,7 +244,7 @@ mod tests {
     use super::*;
     use kraftlint_reading::container::MountSource;
 
-    fn built(source: &str, target: Option<&str>) -> Option<BuiltImage> {
+    fn build_image(source: &str, target: Option<&str>) -> Option<BuiltImage> {
         let text = |s: &str| Text::decoded(s, Span::new(FileId(1), 0..1));
         let args = vec![(text("GIVEN"), Some(text("4.1.0")))];
         let target = target.map(text);
@@ -256,7 +257,7 @@ mod tests {
         let source = "# syntax=docker/dockerfile:1\nARG GIVEN=3.9.1\nFROM --platform=linux/amd64 apache/kafka:$GIVEN AS a\n\
                       ENV A=1 B='two words' \\\n  # why\n  E=$A\nENV C=\"$A-${B}\"\nCMD [\"/etc/kafka/docker/run\"]\n\
                       FROM debian AS other\nRUN <<EOF\nFROM nowhere\nEOF\nFROM a\nENV D all of it\nENTRYPOINT exec /start.sh\n";
-        let last = built(source, None).unwrap();
+        let last = build_image(source, None).unwrap();
         assert_eq!(last.base.as_str(), "apache/kafka:4.1.0");
         let variables: Vec<_> = last.variables.iter().map(|(n, v)| format!("{n}={v}")).collect();
         assert_eq!(variables, ["A=1", "B=two words", "E=\u{fdd0}", "C=1-two words", "D=all of it"]);
@@ -266,18 +267,18 @@ mod tests {
         assert_eq!(words(last.entrypoint.as_ref()).unwrap(), ["/bin/sh", "-c", "exec /start.sh"]);
         assert!(last.command.is_none());
         assert_eq!(
-            words(built(source, Some("a")).unwrap().command.as_ref()).unwrap(),
+            words(build_image(source, Some("a")).unwrap().command.as_ref()).unwrap(),
             ["/etc/kafka/docker/run"]
         );
         assert!(!last.has_run_instruction);
-        assert!(built(source, Some("other")).unwrap().has_run_instruction);
-        assert!(built(source, Some("none")).is_none());
+        assert!(build_image(source, Some("other")).unwrap().has_run_instruction);
+        assert!(build_image(source, Some("none")).is_none());
     }
 
     #[test]
     fn value_keeps_its_span() {
         let source = "FROM x\nENV A='1@h:9093'\n";
-        let built = built(source, None).unwrap();
+        let built = build_image(source, None).unwrap();
         let span = built.variables.first().unwrap().1.span();
         assert_eq!(source.get(span.range()).unwrap(), "1@h:9093");
     }
@@ -286,7 +287,7 @@ mod tests {
     fn resolves_copy_targets() {
         let source = "FROM x\nWORKDIR /opt\nCOPY server.properties /opt/kafka/config\nCOPY start.sh run.sh ./bin/\nCOPY conf /etc/kafka\n\
                       COPY --from=y /a /b\nCOPY <<EOF /c.properties\nnode.id=1\nEOF\n";
-        let files: Vec<String> = built(source, None)
+        let files: Vec<String> = build_image(source, None)
             .unwrap()
             .files
             .iter()
@@ -324,7 +325,7 @@ mod tests {
             )
         ) {
             let source = parts.concat();
-            let Some(built) = built(&source, None) else { return Ok(()) };
+            let Some(built) = build_image(&source, None) else { return Ok(()) };
             let words = built.entrypoint.iter().chain(&built.command).flat_map(|w| &w.words);
             for text in words.chain(built.variables.iter().map(|(_, value)| value)) {
                 for span in text.slice().spans().into_iter().filter(|s| s.file == FileId(0)) {

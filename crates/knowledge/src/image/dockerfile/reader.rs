@@ -36,17 +36,18 @@ impl<'b> InstructionReader<'b> {
         InstructionReader { build, is_folder, global, variables, built, stage_has_command: false }
     }
 
+    /// Updates the image and the variables for `instruction`. Instructions that kraftlint does not need, such as `LABEL`, are ignored.
     pub(super) fn apply(&mut self, instruction: &Instruction) {
         let rest = instruction.arguments.slice();
         let built = &mut self.built;
         match instruction.name.as_str() {
             "FROM" => self.stage_has_command = false,
             "ARG" => {
-                let declared = self.variables.declare(rest, self.build, &self.global);
+                let declared = self.variables.apply_arg(rest, self.build, &self.global);
                 built.release_mentions.extend(declared.iter().map(|(name, value)| assignment(name, value)));
             }
             "ENV" => {
-                let assigned = self.variables.set(rest);
+                let assigned = self.variables.apply_env(rest);
                 built.release_mentions.extend(assigned.iter().map(|(name, value)| assignment(name, value)));
             }
             "SHELL" => built.shell = json_list(rest),
@@ -77,6 +78,7 @@ impl<'b> InstructionReader<'b> {
         }
     }
 
+    /// Records a `RUN` with the user, variables and folder in effect, and its commands as possible mentions of a release.
     fn apply_run(&mut self, instruction: &Instruction) {
         let built = &mut self.built;
         built.has_run_instruction = true;
@@ -96,7 +98,7 @@ impl<'b> InstructionReader<'b> {
         }
     }
 
-    /// Applies a `COPY` or an `ADD`.
+    /// Records the files of a `COPY` or an `ADD`, the targets of its `--chmod`, and its URLs as possible mentions of a release.
     fn apply_copy(&mut self, instruction: &Instruction) {
         let words = expand_arguments(instruction.arguments.slice(), &self.variables);
         let mut documents = Vec::with_capacity(instruction.documents.len());
@@ -122,6 +124,7 @@ impl<'b> InstructionReader<'b> {
         built.release_mentions.extend(words.into_iter().filter(|word| word.as_str().contains("://")));
     }
 
+    /// Returns the image with its `ENV` variables, and with the last copied file first.
     pub(super) fn finish(self) -> BuiltImage {
         let too_long = self.global.limit_reached_at().or(self.variables.limit_reached_at());
         let mut built = BuiltImage { too_long, variables: self.variables.environment(), ..self.built };

@@ -22,6 +22,8 @@ struct BuildStage<'i> {
 }
 
 /// Follows `FROM` from the target of `build` back to its base image. `body` starts at the first `FROM`.
+///
+/// Returns `None` if the target is unknown or names no stage, or if a `FROM` has no image.
 pub(super) fn stage_chain<'i>(
     body: &'i [Instruction],
     build: &ServiceBuild,

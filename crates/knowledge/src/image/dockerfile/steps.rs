@@ -5,14 +5,14 @@ use super::variables::DockerfileVariables;
 use crate::script;
 use kraftlint_reading::source::{FileId, path};
 use kraftlint_reading::text::Text;
-use kraftlint_reading::words::is_listed;
 
-/// The images whose tags begin with the version of Java, separated by spaces.
-const JAVA_IMAGES: &str =
-    "amazoncorretto eclipse-temurin openjdk sapmachine zulu-openjdk zulu-openjdk-alpine";
+/// The images whose tags begin with the version of Java.
+const JAVA_IMAGES: [&str; 6] =
+    ["amazoncorretto", "eclipse-temurin", "openjdk", "sapmachine", "zulu-openjdk", "zulu-openjdk-alpine"];
 
 /// Returns the instructions that decide what a container does, in a normalised form.
 ///
+/// `EXPOSE`, `LABEL`, `MAINTAINER` and a `RUN` without effective code are left out.
 /// An `ENV` is left out if `is_tracked_elsewhere` accepts its variables and no other line uses them.
 pub fn effective_steps(source: &str, is_tracked_elsewhere: &dyn Fn(&str) -> bool) -> Vec<String> {
     let text = script::text_of(FileId(0), source);
@@ -26,7 +26,9 @@ pub fn effective_steps(source: &str, is_tracked_elsewhere: &dyn Fn(&str) -> bool
         let Instruction { name, arguments, documents } = &instruction;
         let normalised = match (name.as_str(), json_list(arguments.slice())) {
             ("EXPOSE" | "LABEL" | "MAINTAINER", _) => continue,
-            ("ENV", _) if DockerfileVariables::new(escape).set(arguments.slice()).iter().all(is_unused) => {
+            ("ENV", _)
+                if DockerfileVariables::new(escape).apply_env(arguments.slice()).iter().all(is_unused) =>
+            {
                 continue;
             }
             ("CMD" | "ENTRYPOINT" | "RUN", Some(words)) => {
@@ -36,10 +38,12 @@ pub fn effective_steps(source: &str, is_tracked_elsewhere: &dyn Fn(&str) -> bool
             ("FROM", _) => Vec::from_iter(arguments.as_str().split(' ').map(without_java_update)).join(" "),
             _ => arguments.as_str().to_owned(),
         };
-        if name != "RUN" || !normalised.is_empty() {
-            steps.push(format!("{name} {normalised}"));
-            steps.extend(documents.iter().map(|document| document.text.as_str().to_owned()));
+        let runs_nothing = name == "RUN" && normalised.is_empty();
+        if runs_nothing {
+            continue;
         }
+        steps.push(format!("{name} {normalised}"));
+        steps.extend(documents.iter().map(|document| document.text.as_str().to_owned()));
     }
     steps
 }
@@ -48,7 +52,7 @@ pub fn effective_steps(source: &str, is_tracked_elsewhere: &dyn Fn(&str) -> bool
 /// `eclipse-temurin:11-jre`.
 fn without_java_update(image: &str) -> String {
     let Some((name, tag)) =
-        image.split_once(':').filter(|(name, _)| is_listed(path::file_name(name), JAVA_IMAGES))
+        image.split_once(':').filter(|(name, _)| JAVA_IMAGES.contains(&path::file_name(name)))
     else {
         return image.to_owned();
     };

@@ -11,14 +11,14 @@ use std::cell::Cell;
 /// The longest value that is inserted, in bytes. This limits the growth from a repeated `A=$A$A`.
 const MAX_VALUE_BYTES: usize = 4 * 1024;
 
-/// How much text variables may add in total.
+/// How many bytes variables may add in total.
 const MAX_EXPANSION_BYTES: usize = 256 * 1024;
 
 pub(super) const TOO_LONG: &str =
     "this value is too long: kraftlint inserts up to 4 KiB for a variable, and 256 KiB in a Dockerfile";
 
-/// Names and values.
-type Pairs = Vec<(Text, Text)>;
+/// The name and value of each variable.
+type Assignments = Vec<(Text, Text)>;
 
 /// The variables in effect at one point of a Dockerfile.
 pub(super) struct DockerfileVariables {
@@ -49,40 +49,28 @@ impl DockerfileVariables {
     }
 
     /// The `ENV` variables, in the order of the file.
-    pub(super) fn environment(self) -> Pairs {
-        let mut all: Pairs = self.environment.into_values().collect();
-        all.order_by(|(a, _), (b, _)| (a.span(), a.as_str()).cmp(&(b.span(), b.as_str())));
-        all
+    pub(super) fn environment(self) -> Assignments {
+        let mut variables: Assignments = self.environment.into_values().collect();
+        variables.order_by(|(a, _), (b, _)| (a.span(), a.as_str()).cmp(&(b.span(), b.as_str())));
+        variables
     }
 
     /// Applies an `ENV` instruction, and returns the variables that it sets.
-    pub(super) fn set(&mut self, rest: Slice<'_>) -> Pairs {
+    pub(super) fn apply_env(&mut self, rest: Slice<'_>) -> Assignments {
         let assigned = self.parse_env(rest);
         self.environment.extend(by_name(&assigned));
         assigned
     }
 
     /// Applies an `ARG` instruction, and returns the variables that get a value. `global` has the `ARG`s before the first `FROM`.
-    pub(super) fn declare(
+    pub(super) fn apply_arg(
         &mut self,
         rest: Slice<'_>,
         build: &ServiceBuild,
         global: &DockerfileVariables,
-    ) -> Pairs {
-        let pair = |word: Text| {
-            let (name, default) = match word.slice().split_once(b'=') {
-                Some((name, value)) => (name.to_text(), Some(value.to_text())),
-                None => (word, None),
-            };
-            let value = match build.args.iter().find(|(given, _)| given.as_str() == name.as_str()) {
-                // A build argument without a value takes it from the caller's shell, if it is set at all.
-                Some((name, value)) => value.clone().unwrap_or_else(|| Text::hole(name.span())),
-                None => default
-                    .or_else(|| Some(global.look_up_and_charge(name.as_str(), name.span())?.1.clone()))?,
-            };
-            Some((name, value))
-        };
-        let assigned: Pairs = self.words(rest).into_iter().filter_map(pair).collect();
+    ) -> Assignments {
+        let words = self.words(rest).into_iter();
+        let assigned: Assignments = words.filter_map(|word| resolve_argument(word, build, global)).collect();
         self.arguments.extend(by_name(&assigned));
         assigned
     }
@@ -102,7 +90,7 @@ impl DockerfileVariables {
     }
 
     /// The variables whose names occur in `script`.
-    pub(super) fn used_in(&self, script: &Text) -> Pairs {
+    pub(super) fn used_in(&self, script: &Text) -> Assignments {
         let names = distinct(script.as_str().split(|c: char| !c.is_ascii_alphanumeric() && c != '_'));
         let place = script.span();
         names.into_iter().filter_map(|name| self.look_up_and_charge(name, place)).cloned().collect()
@@ -135,7 +123,7 @@ impl DockerfileVariables {
     }
 
     /// Parses the arguments of `ENV`: either `NAME=value …`, or `NAME` followed by a value that takes the rest of the line.
-    fn parse_env(&self, rest: Slice<'_>) -> Pairs {
+    fn parse_env(&self, rest: Slice<'_>) -> Assignments {
         let line = rest.as_str();
         let name_end = line.find([' ', '\t', '=']).unwrap_or(line.len());
         if line.as_bytes().get(name_end) != Some(&b'=') {
@@ -160,14 +148,15 @@ impl DockerfileVariables {
         self.split(line, |_| false).into_iter().next()
     }
 
-    /// Splits `line` at each unquoted character that `is_separator` accepts.
+    /// Splits `line` at each unquoted character that `is_separator` accepts. Removes quotes and escapes, and expands the variables
+    /// outside single quotes.
     fn split(&self, line: Slice<'_>, is_separator: fn(char) -> bool) -> Vec<Text> {
-        let all = line.as_str();
+        let source = line.as_str();
         let mut words = Vec::new();
         let mut word: Option<Text> = None;
         let mut at = 0;
         let mut in_double_quotes = false;
-        while let Some(c) = all.get(at..).and_then(|r| r.chars().next()) {
+        while let Some(c) = source.get(at..).and_then(|r| r.chars().next()) {
             if !in_double_quotes && is_separator(c) {
                 words.extend(word.take());
                 at += c.len_utf8();
@@ -180,12 +169,13 @@ impl DockerfileVariables {
                     at += 1;
                 }
                 '\'' if !in_double_quotes => {
-                    let length = all.get(at + 1..).and_then(|r| r.find('\'')).unwrap_or(all.len() - at - 1);
+                    let length =
+                        source.get(at + 1..).and_then(|r| r.find('\'')).unwrap_or(source.len() - at - 1);
                     into.push(line.range(at + 1..at + 1 + length));
-                    at = (at + length + 2).min(all.len());
+                    at = (at + length + 2).min(source.len());
                 }
                 _ if c == self.escape => {
-                    let next = all.get(at + 1..).and_then(|r| r.chars().next());
+                    let next = source.get(at + 1..).and_then(|r| r.chars().next());
                     // In double quotes, only `"`, `$` and the escape character itself can be escaped.
                     let keeps_escape =
                         in_double_quotes && !matches!(next, Some('"' | '$')) && next != Some(c);
@@ -198,7 +188,7 @@ impl DockerfileVariables {
                     let is_special = |c: char| {
                         c == '"' || c == self.escape || (!in_double_quotes && (c == '\'' || is_separator(c)))
                     };
-                    let length = all.get(at..).map_or(0, |r| r.find(is_special).unwrap_or(r.len()));
+                    let length = source.get(at..).map_or(0, |r| r.find(is_special).unwrap_or(r.len()));
                     self.expand(line.range(at..at + length), into);
                     at += length.max(1);
                 }
@@ -209,6 +199,26 @@ impl DockerfileVariables {
     }
 }
 
+/// Returns the name and value that `word`, a `NAME` or `NAME=default` after `ARG`, declares. `None` if it gets no value.
+///
+/// The value comes from the arguments of `build`, or else from the default, or else from the `global` `ARG` of that name.
+fn resolve_argument(word: Text, build: &ServiceBuild, global: &DockerfileVariables) -> Option<(Text, Text)> {
+    let (name, default) = match word.slice().split_once(b'=') {
+        Some((name, value)) => (name.to_text(), Some(value.to_text())),
+        None => (word, None),
+    };
+    if let Some((given_name, value)) = build.args.iter().find(|(given, _)| given.as_str() == name.as_str()) {
+        // A build argument without a value takes it from the caller's shell, if it is set at all.
+        return Some((name, value.clone().unwrap_or_else(|| Text::hole(given_name.span()))));
+    }
+    if let Some(default) = default {
+        return Some((name, default));
+    }
+    let (_, global_value) = global.look_up_and_charge(name.as_str(), name.span())?;
+    Some((name, global_value.clone()))
+}
+
+/// Returns copies of `pairs` as map entries, with the name as the key.
 fn by_name(pairs: &[(Text, Text)]) -> impl Iterator<Item = (String, (Text, Text))> {
     pairs.iter().map(|(name, value)| (name.as_str().to_owned(), (name.clone(), value.clone())))
 }

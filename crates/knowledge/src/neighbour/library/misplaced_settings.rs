@@ -132,10 +132,11 @@ fn is_quoted(code: &str, start: usize, key: &str) -> bool {
 fn may_be_application_setting(code: &str, start: usize, key: &str) -> bool {
     let after = code.get(start + key.len() + 1..).unwrap_or_default().trim_start();
     let line = code.get(..start).and_then(|before| before.rsplit('\n').next()).unwrap_or_default();
-    !after.starts_with(':')
-        || line.contains("extra=")
-        || code.contains("bootstrap.servers")
-        || code.contains("metadata.broker.list")
+    let is_dictionary_key = after.starts_with(':');
+    // Python's logging takes fields in this form: `extra={"bootstrap_servers": servers}`.
+    let is_log_field = line.contains("extra=");
+    let has_librdkafka_key = || code.contains("bootstrap.servers") || code.contains("metadata.broker.list");
+    !is_dictionary_key || is_log_field || has_librdkafka_key()
 }
 
 /// Returns `true` if the code gives a value to the quoted `key` at `start`, rather than reading, removing or comparing it.
@@ -156,8 +157,8 @@ fn is_given_value(code: &str, start: usize, key: &str) -> bool {
     let Some(call) = before.strip_suffix('(') else { return true };
     let function = call.rsplit(|c: char| !c.is_alphanumeric()).next().unwrap_or_default().to_lowercase();
     // A setter such as `set("key", value)` only forwards its parameter.
-    let is_setter = after.trim_start_matches([',', ' ']).starts_with("value)");
-    !is_setter && !starts_with_any(&function, &READERS)
+    let forwards_parameter = after.trim_start_matches([',', ' ']).starts_with("value)");
+    !forwards_parameter && !starts_with_any(&function, &READERS)
 }
 
 /// Returns `true` if the code uses librdkafka. Such code often passes all settings of a file to the library.

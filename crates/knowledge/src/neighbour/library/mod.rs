@@ -202,23 +202,32 @@ mod tests {
 
     #[test]
     fn finds_libraries() {
-        let all = |file: &str, text: &str| -> String {
+        let describe_libraries = |file: &str, text: &str| -> String {
             let text = &kraftlint_reading::comments::blank_comments(file, text);
             let found = find(file, text).map(|(l, at, exact)| format!("{} {} {exact}", l.name, &text[at]));
             found.collect::<Vec<_>>().join(", ")
         };
         assert_eq!(
-            all("requirements.txt", "# kafka-python==1\nkafka-python == 1.4.7\n"),
+            describe_libraries("requirements.txt", "# kafka-python==1\nkafka-python == 1.4.7\n"),
             "kafka-python 1.4.7 true"
         );
-        assert_eq!(all("requirements.txt", "kafka-python>=1.4\n"), "kafka-python kafka-python false");
-        assert_eq!(all("go.mod", "require (\n\tgithub.com/IBM/sarama v1.45.1\n)"), "sarama 1.45.1 true");
-        assert_eq!(all("go.mod", "require github.com/IBM/sarama v1.40.0 // indirect\n"), "");
-        assert_eq!(all("package.json", "{\"kafkajs\": \"^2.2.4\"}"), "kafkajs \"kafkajs\" false");
-        let pom = "<artifactId>kafka-clients</artifactId>\n  <version>2.0.1</version>";
-        assert_eq!(all("pom.xml", pom), "kafka-clients 2.0.1 true");
         assert_eq!(
-            all("build.gradle", "id 'org.springframework.boot' version '3.3.1'"),
+            describe_libraries("requirements.txt", "kafka-python>=1.4\n"),
+            "kafka-python kafka-python false"
+        );
+        assert_eq!(
+            describe_libraries("go.mod", "require (\n\tgithub.com/IBM/sarama v1.45.1\n)"),
+            "sarama 1.45.1 true"
+        );
+        assert_eq!(describe_libraries("go.mod", "require github.com/IBM/sarama v1.40.0 // indirect\n"), "");
+        assert_eq!(
+            describe_libraries("package.json", "{\"kafkajs\": \"^2.2.4\"}"),
+            "kafkajs \"kafkajs\" false"
+        );
+        let pom = "<artifactId>kafka-clients</artifactId>\n  <version>2.0.1</version>";
+        assert_eq!(describe_libraries("pom.xml", pom), "kafka-clients 2.0.1 true");
+        assert_eq!(
+            describe_libraries("build.gradle", "id 'org.springframework.boot' version '3.3.1'"),
             "Spring Boot 3.3.1 true"
         );
     }

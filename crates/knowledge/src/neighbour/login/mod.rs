@@ -223,7 +223,7 @@ mod tests {
     use kraftlint_reading::text::Text;
 
     /// Describes the protocol, mechanism and user, with `?` for what is unknown and `-` for what does not apply.
-    fn uses(login: &LoginKeys, base: &str, pairs: &[(&str, &str)]) -> String {
+    fn describe_login(login: &LoginKeys, base: &str, pairs: &[(&str, &str)]) -> String {
         let mut settings = KafkaSettings::default();
         for (key, value) in pairs {
             let text = |s: &str| Text::decoded(s, Span { file: FileId(0), start: 0, end: 1 });
@@ -245,23 +245,34 @@ mod tests {
     }
 
     #[test]
-    fn knows_what_a_program_uses() {
+    fn console_needs_its_sasl_switch() {
         let console = &redpanda_console::PROGRAM.connections[0].login;
         let user = ("kafka.sasl.username", "ann");
-        assert_eq!(uses(console, "", &[user]), "PLAINTEXT - -");
+        assert_eq!(describe_login(console, "", &[user]), "PLAINTEXT - -");
         let on = ("kafka.sasl.enabled", "true");
-        assert_eq!(uses(console, "", &[user, on]), "SASL_PLAINTEXT PLAIN ann");
-        assert_eq!(uses(console, "", &[user, on, ("kafka.tls.enabled", "true")]), "SASL_SSL PLAIN ann");
+        assert_eq!(describe_login(console, "", &[user, on]), "SASL_PLAINTEXT PLAIN ann");
+        assert_eq!(
+            describe_login(console, "", &[user, on, ("kafka.tls.enabled", "true")]),
+            "SASL_SSL PLAIN ann"
+        );
+    }
+
+    #[test]
+    fn exporter_spells_the_mechanism_differently() {
         let exporter = &kafka_exporter::PROGRAM.connections[0].login;
         let pairs =
             [("sasl.enabled", "true"), ("sasl.mechanism", "scram-sha512"), ("sasl.username", "\u{fdd0}")];
-        assert_eq!(uses(exporter, "", &pairs), "SASL_PLAINTEXT SCRAM-SHA-512 ?");
+        assert_eq!(describe_login(exporter, "", &pairs), "SASL_PLAINTEXT SCRAM-SHA-512 ?");
+    }
+
+    #[test]
+    fn kafka_ui_has_a_login_for_each_cluster() {
         let ui = &kafka_ui::PROGRAM.connections[0].login;
         let base = "kafka.clusters.0.";
         let protocol = ("kafka.clusters.0.properties.security.protocol", "SASL_SSL");
         let jaas =
             ("kafka.clusters.0.properties.sasl.jaas.config", "a.B required username=\"ann\" password=\"x\";");
-        assert_eq!(uses(ui, base, &[protocol, jaas]), "SASL_SSL GSSAPI ann");
-        assert_eq!(uses(ui, "kafka.clusters.1.", &[protocol, jaas]), "PLAINTEXT - -");
+        assert_eq!(describe_login(ui, base, &[protocol, jaas]), "SASL_SSL GSSAPI ann");
+        assert_eq!(describe_login(ui, "kafka.clusters.1.", &[protocol, jaas]), "PLAINTEXT - -");
     }
 }

@@ -45,6 +45,7 @@ impl OwnLoginKeys {
         if self.setting_that_disables_tls(key_prefix, settings).is_some() {
             return Vec::new();
         }
+        // `insecure: false` asks for TLS, unlike any other setting that is false.
         let is_off = |setting: &Setting| is_false(setting) && !setting.key().ends_with(INSECURE);
         self.tls_settings(key_prefix, settings).filter(|setting| !is_off(setting)).collect()
     }
@@ -92,6 +93,8 @@ impl OwnLoginKeys {
         (!needs_user).then_some(mechanism)
     }
 
+    /// Returns the protocol and credentials of the connection at `key_prefix`. They are unknown if a switch has an unknown value, or
+    /// if another kind of authentication is configured, such as Kerberos.
     pub(super) fn credentials<'s>(
         &self,
         key_prefix: &str,
