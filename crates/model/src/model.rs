@@ -119,7 +119,7 @@ pub struct Model {
     pub foreign_settings: Vec<ForeignSetting>,
     /// Every topic that a command creates.
     pub topics: Vec<Topic>,
-    /// The property files with the settings of topics, by their cluster.
+    /// The property files with the settings of topics, by their cluster. A file is under `None` until it is assigned to a cluster.
     pub topic_files: HashMap<Option<ClusterRef>, Vec<TopicFile>>,
     /// The message size limits that were only found by their names.
     pub size_limits: NamedSizeLimits,

@@ -55,7 +55,9 @@ impl Connector {
     pub fn uses_key(&self, key: &str) -> bool {
         let database =
             self.class.as_str().strip_prefix(DEBEZIUM_PACKAGE).and_then(|rest| rest.split('.').next());
-        !key.contains(".history.") || !matches!(database, Some("postgresql" | "mongodb"))
+        let is_history_key = key.contains(".history.");
+        let keeps_history = !matches!(database, Some("postgresql" | "mongodb"));
+        !is_history_key || keeps_history
     }
 
     /// The keys that are only set under their Debezium 1 name, each with its name since Debezium 2.

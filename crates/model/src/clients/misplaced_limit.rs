@@ -8,8 +8,12 @@ use kraftlint_reading::words::starts_with_any;
 impl Model {
     /// A producer's `…MAX_REQUEST_SIZE` variable, meant for a Connect worker or an application, in a container that only runs a broker.
     pub fn misplaced_producer_variable(&self, node: &Node) -> Option<&Variable> {
-        let process =
-            self.process(node.process?).filter(|process| node.is_image_known && process.build.is_none())?;
+        let process = self.process_of(node)?;
+        // An unknown or custom image may run other programs than the broker.
+        if !node.is_image_known || process.build.is_some() {
+            return None;
+        }
+
         process.environment.iter().find(|variable| {
             let name = variable.name.as_str();
             name.ends_with("MAX_REQUEST_SIZE")

@@ -106,10 +106,10 @@ impl Neighbour {
     pub fn ignores_address(&self, address: &Text, process: &Process) -> bool {
         self.connections().any(|connection| {
             let servers = connection.servers;
-            servers.value.span().contains(address.span())
-                && servers.origin == SettingOrigin::File
-                && (self.is_section_disabled(servers.key())
-                    || process.actions().mentions(&format!("{}=", servers.key())))
+            let is_address_in_file =
+                servers.value.span().contains(address.span()) && servers.origin == SettingOrigin::File;
+            let is_overridden = || process.actions().mentions(&format!("{}=", servers.key()));
+            is_address_in_file && (self.is_section_disabled(servers.key()) || is_overridden())
         })
     }
 

@@ -13,7 +13,7 @@ pub struct Topic {
     pub partitions: Option<Text>,
     /// `--replication-factor`.
     pub replication: Option<Text>,
-    /// `--config`.
+    /// The key and value of each `--config`. A stand-in for a file that was not read may follow; see [`Topic::unread_config_file`].
     pub configs: Vec<(Text, Text)>,
     /// `--bootstrap-server`.
     pub bootstrap: Option<Text>,
@@ -49,11 +49,17 @@ impl Topic {
 
     /// The path after `--add-config-file`, as long as the keys in that file are unknown.
     pub fn unread_config_file(&self) -> Option<&Text> {
-        // An unread file is stored as the last entry: its key is unknown and has the span of its value, which is the path.
-        let (key, path) = self.configs.last()?;
-        let is_unread_file = key.slice().is_all_hole() && key.span() == path.span();
-        is_unread_file.then_some(path)
+        let (key, value) = self.configs.last()?;
+        is_stand_in_for_file(key, value).then_some(value)
     }
+}
+
+/// Returns `true` if an entry of [`Topic::configs`] stands for all settings in the file of `--add-config-file PATH`.
+///
+/// That file may set any key, so the loader records it as an unknown key, with `PATH` as the value and as the location of both.
+/// A real setting with an unknown key, such as `--config $KEY=1`, has its key and its value in different places.
+fn is_stand_in_for_file(key: &Text, value: &Text) -> bool {
+    key.slice().is_all_hole() && key.span() == value.span()
 }
 
 /// A property file with the settings of a topic, which no command is known to apply.

@@ -1,4 +1,4 @@
-//! How the scripts, units and pipelines of a repository start a Compose project.
+//! How the scripts, units and pipelines of a repository start a Compose project, or deploy it to Swarm as a stack.
 
 use std::sync::Arc;
 

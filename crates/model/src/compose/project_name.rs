@@ -1,4 +1,5 @@
-//! The name under which a Compose project runs, which Compose uses as the prefix of its volumes, networks and containers.
+//! The name under which a Compose project runs, which Compose uses as the prefix of its volumes, networks and containers, and
+//! the directories in which it runs.
 
 use kraftlint_reading::source::Span;
 

@@ -38,11 +38,6 @@ impl Node {
         self.built_image.as_ref().map_or(&[], |built| &built.files)
     }
 
-    /// Returns `true` if nothing unknown changes the settings that the files show. Unknown variables may still add other settings.
-    pub fn has_unchanged_settings(&self) -> bool {
-        self.is_complete() || (self.shows_all_files && self.settings_gap.is_some())
-    }
-
     /// Returns `true` if a `RUN` may have added programs and files to the vendor's image.
     pub fn has_extended_image(&self) -> bool {
         self.built_image.as_ref().is_some_and(|built| built.has_run_instruction)

@@ -12,10 +12,8 @@ impl Model {
     /// The mount, or the `COPY` in the node's Dockerfile, that provides a `server.properties` which the node's image ignores.
     pub fn ignored_properties_mount<'m>(&'m self, node: &'m Node) -> Option<&'m Mount> {
         let entrypoint = node.entrypoint.as_ref()?;
-        if !entrypoint.is_unmodified
-            || entrypoint.mounted_config.is_some()
-            || !node.image.facts.ignores_other_files
-        {
+        let generates_own_file = entrypoint.is_unmodified && entrypoint.mounted_config.is_none();
+        if !generates_own_file || !node.image.facts.ignores_other_files {
             return None;
         }
 

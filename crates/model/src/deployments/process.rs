@@ -138,7 +138,7 @@ impl Process {
         self.started.as_deref().unwrap_or_else(|| &EMPTY)
     }
 
-    /// Stores the commands that run at startup.
+    /// Stores the commands that run at startup. If there are no commands, script calls, code or init containers, nothing is stored.
     pub fn set_started(&mut self, started: StartCommands) {
         let is_empty = started.script.commands.is_empty()
             && started.script_calls.is_empty()

@@ -1,4 +1,4 @@
-//! Looks up the processes of all deployments, and what they run.
+//! Looks up the processes of all deployments, what they run, and whether a client's code runs in one of them.
 
 use super::process::Process;
 use crate::clients::build_folders::ApplicationImages;
@@ -18,8 +18,8 @@ impl Model {
     pub fn connector_requests(&self) -> impl Iterator<Item = (Option<ProcessRef>, &ConnectRequest)> {
         let of_processes =
             self.processes().map(|(at, process)| (Some(at), &process.outgoing.connector_requests));
-        let all = of_processes.chain(self.scripts.iter().map(|script| (None, &script.requests)));
-        all.flat_map(|(at, requests)| requests.iter().map(move |request| (at, request)))
+        let by_sender = of_processes.chain(self.scripts.iter().map(|script| (None, &script.requests)));
+        by_sender.flat_map(|(at, requests)| requests.iter().map(move |request| (at, request)))
     }
 
     /// The commands with which a process starts, after those of its init containers.

@@ -1,4 +1,5 @@
-//! Matches the nodes and clusters of two revisions of the files. The rules decide whether a change is a problem.
+//! Matches the nodes and clusters of two revisions, and tells whether a file differs between them. The rules decide whether a change
+//! is a problem.
 
 use std::collections::BTreeMap;
 
@@ -39,6 +40,8 @@ pub struct ClusterChange<'m> {
 }
 
 /// Matches the clusters of two revisions. Returns every cluster that has nodes in one of them, with the removed clusters last.
+///
+/// Leaves out the removed clusters that only had possibly unused files, and those that could only be rendered in one revision.
 pub fn compare<'m>(before: RevisionModel<'m>, after: RevisionModel<'m>) -> Vec<ClusterChange<'m>> {
     let earlier_nodes = pair_nodes(before.model, after.model);
     let earlier_clusters = cluster_by_node(before.clusters, before.model);
@@ -142,15 +145,15 @@ fn is_leftover(model: &Model, cluster: &Cluster, node: &Node) -> bool {
 fn forget_files_left_behind(after: &Model, change: &mut ClusterChange<'_>) {
     let removed = change.nodes.iter().filter(|node| node.after.is_none());
     let removed_ids = Vec::from_iter(removed.filter_map(|node| node.before?.id()));
-    change.nodes.retain(|node| match (node.before, node.after) {
-        (None, Some(new)) => {
-            !after.may_be_unused(new) || new.id().is_none_or(|id| !removed_ids.contains(&id))
-        }
-        _ => true,
-    });
+    let is_left_behind = |node: &NodeChange<'_>| match (node.before, node.after) {
+        (None, Some(new)) => after.may_be_unused(new) && new.id().is_some_and(|id| removed_ids.contains(&id)),
+        _ => false,
+    };
+    change.nodes.retain(|node| !is_left_behind(node));
 }
 
-/// Drops the new nodes that are only the property file of a host that a container has replaced.
+/// Drops the new nodes that are only the property file of a host that a container has replaced, and then the clusters that have
+/// no nodes left.
 fn forget_files_of_replaced_hosts(changes: &mut Vec<ClusterChange<'_>>) {
     let pairs =
         changes.iter().flat_map(|change| &change.nodes).filter_map(|node| node.before.zip(node.after));

@@ -23,6 +23,7 @@ pub(super) const IDENTITY_KEYS: [IdentityKeys; 14] = [
     name_in_stage,
     name_in_folder,
     |_, node| listener_addresses(node).collect(),
+    // The files may have moved, as from `prod/kafka` to `deploy/prod/kafka`.
     |model, node| name_in_last_folders(model, node, 2),
     |model, node| name_in_last_folders(model, node, 1),
     machine_with_roles,
@@ -109,7 +110,7 @@ impl Model {
 
 /// The `host:port` addresses at which the node's listeners say that other machines reach it.
 pub(super) fn listener_addresses(node: &Node) -> impl Iterator<Item = String> {
-    let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
+    let listeners = node.advertised_and_opened_listeners();
     listeners.filter_map(|listener| {
         let host = listener.host().filter(|host| identifies_machine(host))?;
         Some(format!("{}:{}", address::to_lower_case(host), listener.port()?))
@@ -119,8 +120,8 @@ pub(super) fn listener_addresses(node: &Node) -> impl Iterator<Item = String> {
 impl Node {
     /// The names of the node's machine, according to its listeners, its own entry among the voters and its inventory.
     pub fn machine_names(&self) -> Vec<String> {
-        let own_voter = || self.voters().and_then(|(_, voters)| voters.get(self.id()?)?.host());
-        let mut other_names = Vec::from_iter(self.is_controller().then(own_voter).flatten());
+        let as_voter = if self.is_controller() { self.host_as_voter() } else { None };
+        let mut other_names = Vec::from_iter(as_voter);
         other_names.extend(self.host.as_ref().and_then(|host| host.address.as_deref()));
         other_names.retain(|name| identifies_machine(name));
         other_names.extend(self.host.as_ref().map(|host| host.name.as_str()));

@@ -103,6 +103,7 @@ fn has_address_of_machine(model: &Model, node: &Node) -> bool {
     let is_service = |host: &str| {
         process.instance.endpoints.iter().any(|endpoint| endpoint.host.as_str().eq_ignore_ascii_case(host))
     };
+    // The only node of a project whose quorum spans hosts is taken for one machine of several.
     let is_one_of_several = node.quorum_spans_hosts() && model.nodes_of(at.deployment).count() == 1;
     is_one_of_several || listener_addresses(node).all(|socket| !is_service(address::host_of(&socket)))
 }
@@ -142,12 +143,19 @@ fn may_be_same(before: &Model, old: &Node, after: &Model, new: &Node) -> bool {
     let are_on_hosts =
         (old.host.is_some() && new.host.is_some()) || is_same_file_on_two_hosts(&old.folder, &new.folder);
     if are_on_hosts && !before.is_pod(old) && !after.is_pod(new) {
+        // Disks stay on their machine, so the nodes must share a machine name, unless one of them has none.
         let (old_names, new_names) = (old.machine_names(), new.machine_names());
         return old_names.is_empty()
             || new_names.is_empty()
             || new_names.iter().any(|name| old_names.contains(name));
     }
 
+    may_be_same_on_platform(before, old, after, new)
+}
+
+/// Returns `false` if the nodes cannot share disks because of what runs them: only one is a pod, or they have different operators, or
+/// their operator gives them different claims.
+fn may_be_same_on_platform(before: &Model, old: &Node, after: &Model, new: &Node) -> bool {
     let (old_member, new_member) = match (&old.operator_member, &new.operator_member) {
         (None, None) => return before.is_pod(old) == after.is_pod(new),
         (Some(old_member), Some(new_member)) if old_member.operator == new_member.operator => {

@@ -46,13 +46,14 @@ impl Model {
         nodes.filter(move |node| keeps_all || !self.may_be_unused(node))
     }
 
-    /// Whether the files show that all controllers, and all other nodes that surely run, are in one project.
+    /// Whether the files show that all controllers, and all other nodes that surely run, are in one project. All nodes outside
+    /// containers are treated as one project.
     pub fn is_in_one_project(&self, cluster: &Cluster) -> bool {
         let nodes = cluster.nodes.iter().filter_map(|at| self.node(*at));
         let mut projects =
             nodes.filter(|node| node.is_controller() || !self.may_be_unused(node)).map(Node::project);
-        let first = projects.next();
-        projects.all(|project| Some(project) == first)
+        let Some(first) = projects.next() else { return true };
+        projects.all(|project| project == first)
     }
 }
 

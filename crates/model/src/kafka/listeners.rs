@@ -62,6 +62,11 @@ impl Node {
         Some((setting, read.view(&setting.value)))
     }
 
+    /// The entries of `advertised.listeners`, followed by those of `listeners`.
+    pub(crate) fn advertised_and_opened_listeners(&self) -> impl Iterator<Item = Listener<'_>> {
+        self.advertised().into_iter().chain(self.listeners()).flat_map(|(_, list)| list.iter())
+    }
+
     /// `listener.security.protocol.map`, if it is set.
     pub fn protocols(&self) -> Option<(&Setting, ProtocolMap<'_>)> {
         let setting = self.settings.get("listener.security.protocol.map")?;

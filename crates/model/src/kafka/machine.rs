@@ -6,8 +6,8 @@ use kraftlint_knowledge::kafka::address;
 impl Node {
     /// The address at which other machines find the node, if its settings have one.
     pub fn machine_address(&self) -> Option<&str> {
-        let as_voter = self.voters().and_then(|(_, voters)| voters.get(self.id()?)?.host());
-        let listeners = self.advertised().into_iter().chain(self.listeners()).flat_map(|(_, all)| all.iter());
+        let as_voter = self.host_as_voter();
+        let listeners = self.advertised_and_opened_listeners();
         let mut hosts = as_voter.into_iter().chain(listeners.filter_map(|listener| listener.host()));
         hosts.find(|host| !host.is_empty() && !address::stays_on_machine(host) && !address::is_wildcard(host))
     }
@@ -40,8 +40,8 @@ impl Node {
 
         // Two different IP addresses are taken for two machines, and so are two names if this node's ports are unknown.
         if let Some((own, theirs)) = self.machine_address().zip(other.machine_address()) {
-            return own != theirs
-                && (share_port || ports.is_empty() || (address::is_ip(own) && address::is_ip(theirs)));
+            let are_ip_addresses = || address::is_ip(own) && address::is_ip(theirs);
+            return own != theirs && (share_port || ports.is_empty() || are_ip_addresses());
         }
 
         // Without both addresses, a controller that is not local must show that there are several machines.

@@ -39,7 +39,7 @@ use kraftlint_reading::text::{SliceBounds, Text};
 /// Use [`Node::lookup`] to read a setting. It tells a key that is not set from one that may be set where kraftlint cannot see it.
 #[derive(Debug)]
 pub struct Node {
-    /// The reference to this node in the model. `Model::add` sets it.
+    /// The reference to this node in the model. `Model::add_node` sets it.
     pub node_ref: NodeRef,
     /// The long name, which is unique in the run: `host1/kafka`.
     pub name: String,

@@ -35,6 +35,12 @@ impl Node {
         Some((setting, read.view(&setting.value)))
     }
 
+    /// The host in the node's own entry in its static voter list.
+    pub(crate) fn host_as_voter(&self) -> Option<&str> {
+        let (_, voters) = self.voters()?;
+        voters.get(self.id()?)?.host()
+    }
+
     /// The ids in the static voter list, sorted, if all of them are known.
     pub fn voter_ids(&self) -> Option<Vec<i32>> {
         let (_, voters) = self.voters()?;

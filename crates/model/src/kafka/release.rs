@@ -1,14 +1,13 @@
 //! Lookups for the Kafka release of a node, based on the evidence that the loader has collected.
 
 use super::node::Node;
-use super::release_evidence::{ReleaseEvidence, ReleaseEvidenceKind};
+use super::release_evidence::ReleaseEvidence;
 use kraftlint_knowledge::kafka::newer::NewerRelease;
 
 impl Node {
     /// Whether an option or a file names the node's Kafka release directly, so that it was not inferred.
     pub fn is_release_stated(&self) -> bool {
-        // The kinds are ordered from strongest to weakest, and `Path` is the weakest that names a release.
-        self.release_evidence.first().is_some_and(|evidence| evidence.kind <= ReleaseEvidenceKind::Path)
+        self.release_evidence.first().is_some_and(|evidence| evidence.kind.names_release())
     }
 
     /// True for a Kafka before 3.0. In that case, `versions` has the first release of the catalog, which reads

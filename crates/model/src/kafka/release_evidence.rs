@@ -23,6 +23,14 @@ pub enum ReleaseEvidenceKind {
 }
 
 impl ReleaseEvidenceKind {
+    /// Returns `true` if evidence of this kind names a release directly. From the other kinds, the release is inferred.
+    pub(super) fn names_release(self) -> bool {
+        match self {
+            Self::Option | Self::Tag | Self::Dockerfile | Self::Path => true,
+            Self::Image | Self::Setting | Self::Cluster => false,
+        }
+    }
+
     /// The name used in JSON.
     pub fn name(self) -> &'static str {
         match self {

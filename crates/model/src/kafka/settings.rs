@@ -55,6 +55,11 @@ impl Node {
         }
     }
 
+    /// Returns `true` if nothing unknown changes the settings that the files show. Unknown variables may still add other settings.
+    pub fn has_unchanged_settings(&self) -> bool {
+        self.is_complete() || (self.shows_all_files && self.settings_gap.is_some())
+    }
+
     /// The name and value of the container's environment variable `name`, if it is set.
     pub fn variable(&self, name: &str) -> Option<(&Text, &Text)> {
         if let Some(setting) = self.settings.of_variable(name) {
@@ -68,8 +73,8 @@ impl Node {
         Some((&variable.name, variable.value.as_ref()?))
     }
 
-    /// Records that commands may edit the node's property file before Kafka starts: the settings that they affect become unknown, and
-    /// the node may have more settings.
+    /// Records that commands may edit the node's property file before Kafka starts: the settings from the file or the image that
+    /// they affect become unknown, `settings_gap` is set unless it already is, and the cache is cleared.
     pub fn mark_edited_unknown(&mut self, edits: &PossibleEdits<'_>) {
         let Some((span, why)) = edits.reason() else { return };
         let editable = || {
@@ -93,6 +98,7 @@ impl Node {
     }
 
     /// Makes references such as `${file:…}` in the settings unknown, because a config provider resolves them when Kafka starts.
+    /// The settings as they were written are kept in `provider_settings`.
     pub fn mark_provided_unknown(&mut self) {
         let Some(settings) = provider::with_holes(&self.settings) else { return };
         let is_changed = |old: &&Setting| {

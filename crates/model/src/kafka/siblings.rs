@@ -1,4 +1,5 @@
-//! Looks up the nodes that come from one workload, such as the pods of a StatefulSet.
+//! Looks up the nodes that come from one workload, such as the pods of a StatefulSet: how many there are, how they are
+//! named, and which overlay, values file or inventory produces them.
 
 use super::node::Node;
 use crate::deployments::variant::Variant;
@@ -16,6 +17,12 @@ impl Model {
     pub fn replicas(&self, node: &Node) -> Option<u32> {
         let count = self.process_of(node).and_then(|process| process.workload().count.as_ref());
         count.map_or(Some(1), |count| count.number())
+    }
+
+    /// Returns `false` for a node whose service is scaled to zero.
+    pub fn has_replicas(&self, node: &Node) -> bool {
+        let replicas = self.process_of(node).and_then(|process| process.workload().count.as_ref());
+        replicas.is_none_or(|count| count.known_str().is_none_or(|count| count.trim() != "0"))
     }
 
     /// The node's index in its workload, if each copy is a node of its own.

@@ -27,6 +27,7 @@ impl Deployment {
 }
 
 impl Model {
+    /// The index of the resources of all deployments, which is built on first use.
     pub(super) fn index(&self) -> &ResourceIndex {
         self.kubernetes.get_or_init(|| self.build_index())
     }

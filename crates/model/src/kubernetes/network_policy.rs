@@ -33,8 +33,8 @@ impl NetworkPolicy {
     /// Returns `true` if the policy may allow a connection on `port` with a peer that has these labels. `None` stands for any pod.
     pub fn allows(&self, peer_labels: Option<&Labels>, is_in_other_namespace: bool, port: u16) -> bool {
         let matches_peer = |peer: &NetworkPolicyPeer| {
-            peer_labels.is_none_or(|labels| matches_selector(&peer.labels, labels))
-                && !(peer.is_same_namespace && is_in_other_namespace)
+            let matches_namespace = !peer.is_same_namespace || !is_in_other_namespace;
+            peer_labels.is_none_or(|labels| matches_selector(&peer.labels, labels)) && matches_namespace
         };
         self.rules.iter().any(|rule| {
             rule.ports.as_ref().is_none_or(|ports| ports.iter().any(|range| range.contains(&port)))

@@ -3,9 +3,22 @@
 use super::service::KubernetesService;
 use crate::kafka::node::Node;
 use crate::model::Model;
+use crate::uncertainty::doubts::DoubtAspect;
 
 impl Model {
-    /// The Service in a pod's name such as `kafka-0.kafka`, if it is the StatefulSet's own, but is not headless.
+    /// Whether `host` names a pod of the node's own StatefulSet with an ordinal that does not exist.
+    ///
+    /// Returns `false` if the StatefulSet has no replicas, or if something may change their number.
+    pub fn names_missing_pod(&self, node: &Node, host: &str) -> bool {
+        let Some(set) = self.pod(node).and_then(|pod| pod.stateful_set.as_ref()) else { return false };
+        let (Some(ordinal), Some(count)) = (set.ordinal_in(host), self.replicas(node)) else { return false };
+
+        let exists = ordinal.checked_sub(set.first_ordinal).is_some_and(|index| index < count);
+        count > 0 && !exists && !self.is_in_doubt(node, DoubtAspect::Count, None)
+    }
+
+    /// The Service in a pod's name such as `kafka-0.kafka`, if it is the StatefulSet's own, but is not headless. Returns `None` if
+    /// the Service may be patched, or has the type `ExternalName`.
     ///
     /// Kubernetes only promises such names below a headless Service. CoreDNS also has them below others, and kube-dns does not.
     pub fn non_headless_service_in(&self, node: &Node, host: &str) -> Option<&KubernetesService> {

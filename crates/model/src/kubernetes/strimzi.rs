@@ -205,7 +205,8 @@ impl NodePool {
 
     /// Returns `true` if the pool has persistent volumes, and is not known to be empty.
     pub fn keeps_data(&self) -> bool {
-        self.has_claims && self.nodes_with("broker").zip(self.nodes_with("controller")) != Some((0, 0))
+        let is_empty = || self.nodes_with("broker") == Some(0) && self.nodes_with("controller") == Some(0);
+        self.has_claims && !is_empty()
     }
 }
 

@@ -182,12 +182,18 @@ impl DataDir<'_> {
 
     /// Describes the location in the volume or claim `name`. `kind` is `volume` or `claim`.
     fn describe_on_disk(&self, kind: &str, name: &str) -> String {
+        // `references` starts with one entry for each hole in the name. The rest are for the holes in `path_on_disk`.
         let below_disk = self.references.get(name.matches(HOLE).count()..).unwrap_or_default();
         let name = with_variable_names(name, &self.references);
         match with_variable_names(&self.path_on_disk, below_disk).as_str() {
             "" => format!("the {kind} {name}"),
             folder => format!("the folder {folder} of the {kind} {name}"),
         }
+    }
+
+    /// Returns `true` if the directory may be persistent, and is either mounted or at another path on its disk than Kafka sees.
+    fn has_separate_host_path(&self) -> bool {
+        self.may_be_persistent() && (self.mount.is_some() || self.path_on_disk != path::normalise(self.path))
     }
 
     /// The part of `path` below the target of `mount`.
@@ -203,9 +209,7 @@ impl fmt::Display for DataDir<'_> {
         match &self.disk {
             Disk::Volume(name) => f.write_str(&self.describe_on_disk("volume", name)),
             Disk::Claim(name) => f.write_str(&self.describe_on_disk("claim", name)),
-            _ if self.may_be_persistent()
-                && (self.mount.is_some() || self.path_on_disk != path::normalise(self.path)) =>
-            {
+            _ if self.has_separate_host_path() => {
                 write!(f, "{} on the host", with_variable_names(&self.path_on_disk, &self.references))
             }
             Disk::Machine | Disk::Temporary | Disk::Unknown => {

@@ -1,6 +1,8 @@
 //! Lists the data directories of a node with the disks that hold them, and answers questions about those locations.
 
-use super::dirs::{PartlyKnownDir, dirs_including_relative, non_blank_setting, partly_known_dirs};
+use super::dirs::{
+    PartlyKnownDir, StorageDir, dirs_including_relative, non_blank_setting, partly_known_dirs,
+};
 use super::disks::{DataDir, Disk};
 use super::location::DiskLocation;
 use super::locator::DiskLocator;
@@ -18,20 +20,22 @@ impl Model {
     pub fn data_dirs<'m>(&'m self, node: &'m Node) -> Vec<DataDir<'m>> {
         let mut dirs = dirs_including_relative(node).unwrap_or_default();
         let sets_metadata_dir = non_blank_setting(node, "metadata.log.dir").is_some();
+        // If it is set, `metadata.log.dir` is the last of the directories.
         let metadata_dir = if sets_metadata_dir { dirs.pop() } else { None };
         // Without `metadata.log.dir`, the metadata log is in the first of `log.dirs`.
         let metadata_path =
             if node.is_kraft() { metadata_dir.as_ref().or(dirs.first()).map(|dir| dir.path) } else { None };
 
-        let log_dir_count = dirs.len();
-        dirs.extend(metadata_dir.filter(|metadata| dirs.iter().all(|dir| dir.path != metadata.path)));
-        let located = dirs.into_iter().enumerate().map(|(index, dir)| DataDir {
+        let separate_metadata_dir =
+            metadata_dir.filter(|metadata| dirs.iter().all(|dir| dir.path != metadata.path));
+
+        let locate = |dir: StorageDir<'m>| DataDir {
             value_span: dir.value_span,
-            has_partitions: index < log_dir_count,
             has_metadata: metadata_path == Some(dir.path),
             ..self.dir_at(node, dir.path)
-        });
-        located.collect()
+        };
+        let log_dirs = dirs.into_iter().map(|dir| DataDir { has_partitions: true, ..locate(dir) });
+        log_dirs.chain(separate_metadata_dir.into_iter().map(locate)).collect()
     }
 
     /// A part of a data location, with the names of its unknown variables in place of its holes.

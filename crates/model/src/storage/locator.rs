@@ -45,9 +45,11 @@ impl<'m> DiskLocator<'m, '_> {
             }
             return self.locate_in_run_volumes(path).unwrap_or_else(DiskLocation::unknown);
         };
+        // The data of a CI job is treated as temporary, whatever is mounted.
         if deployment.is_workflow() {
             return DiskLocation::in_container();
         }
+        // A Dockerfile alone does not show what is mounted when the container starts.
         if matches!(deployment.platform, Platform::Dockerfile)
             || may_be_below_other_mount(process, mount, path)
         {

@@ -9,6 +9,7 @@ mod answer;
 pub mod audience;
 mod bootstrap_target;
 mod caller_location;
+mod credentials;
 mod peers;
 mod target_search;
 mod ways_in;
@@ -18,9 +19,7 @@ use crate::{
     Client, Cluster, Model, Neighbour, NeighbourConnection, Node, ProcessRef, ToolInvocation, ToolRunner,
 };
 use kraftlint_knowledge::kafka::listener::Listener;
-use kraftlint_knowledge::kafka::{address, voter};
-use kraftlint_knowledge::neighbour::SchemeHandling;
-use kraftlint_knowledge::neighbour::login::{ConnectionCredentials, LoginKeys};
+use kraftlint_knowledge::kafka::voter;
 use kraftlint_knowledge::script::BrokerToolCall;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Span;
@@ -31,9 +30,6 @@ pub use answer::{AddressTarget, AnsweringListener, WantedRole, on_port};
 pub use caller_location::CallerLocation;
 pub use peers::answer_to_probe;
 pub use ways_in::ExposedPort;
-
-/// Kafka's standard security keys, such as `security.protocol`, without a prefix.
-const UNPREFIXED_KEYS: LoginKeys = LoginKeys::Kafka(&[""]);
 
 /// A connection from a client or tool to one bootstrap server.
 #[derive(Debug, Clone)]
@@ -60,54 +56,6 @@ impl<'m> ClientConnection<'m> {
         self.tool.map(|tool| &tool.call)
     }
 
-    /// The security protocol, SASL mechanism and user that the connection uses.
-    pub fn credentials(&self, model: &'m Model, cluster: &'m Cluster) -> ConnectionCredentials<'m> {
-        if self.call().is_some_and(|call| call.has_no_settings) {
-            return ConnectionCredentials { is_guessed: true, ..ConnectionCredentials::NONE };
-        }
-        if let Some(settings) = self.tool.and_then(|tool| tool.settings.as_ref()) {
-            return ConnectionCredentials {
-                is_guessed: true,
-                ..UNPREFIXED_KEYS.credentials("", settings, true)
-            };
-        }
-        let Some(client) = self.client else { return ConnectionCredentials::UNKNOWN };
-        if client.kind.scope().is_some() {
-            return UNPREFIXED_KEYS.credentials("", &client.settings, client.settings_gap.is_none());
-        }
-
-        let program = candidate_programs(model, cluster).find(|program| runs_program(client, program));
-        if let Some(credentials) = program.and_then(|program| self.credentials_of_program(program)) {
-            return credentials;
-        }
-        if let Some(credentials) = self.credentials_in_file(model, cluster) {
-            return credentials;
-        }
-        let has_all_settings =
-            client.has_all_security_settings && !program.is_some_and(Neighbour::may_set_protocol);
-        let guessed = UNPREFIXED_KEYS.credentials("", &client.auth_settings, has_all_settings);
-        ConnectionCredentials { is_guessed: true, ..guessed }
-    }
-
-    /// The credentials that a known program uses for this connection. They are unknown if KL815 or KL817 reports a problem with them.
-    fn credentials_of_program(&self, program: &'m Neighbour) -> Option<ConnectionCredentials<'m>> {
-        if program.has_unused_credentials(self.key) || self.is_dropped_by(program) {
-            return Some(ConnectionCredentials::UNKNOWN);
-        }
-        program.own_credentials_for_setting(self.key)
-    }
-
-    /// Whether the program ignores this address, because its scheme is not the program's protocol. KL817 reports that.
-    fn is_dropped_by(&self, program: &Neighbour) -> bool {
-        if program.program.scheme != SchemeHandling::MustMatch {
-            return false;
-        }
-
-        let Some((scheme, _)) = address::split_scheme(self.address.as_str()) else { return false };
-        let Some(credentials) = program.own_credentials_for_setting(self.key) else { return false };
-        credentials.protocol.known().is_some_and(|protocol| !protocol.eq_ignore_ascii_case(scheme))
-    }
-
     /// The connections of the known program in the caller's container that use this bootstrap setting.
     pub fn program_connections(
         &self,
@@ -121,28 +69,6 @@ impl<'m> ClientConnection<'m> {
                 .filter(move |link| link.servers.name.as_str() == key)
                 .map(move |link| (program, link))
         })
-    }
-
-    /// The credentials for an address in a configuration file that a known program reads, such as MirrorMaker's.
-    fn credentials_in_file(
-        &self,
-        model: &'m Model,
-        cluster: &'m Cluster,
-    ) -> Option<ConnectionCredentials<'m>> {
-        let address_span = self.address.span();
-        let has_address = |link: &NeighbourConnection<'_>| {
-            let servers = link.servers.value.span();
-            let is_inside = servers.start <= address_span.start && address_span.end <= servers.end;
-            servers.file == address_span.file && is_inside && link.facts.component.is_none()
-        };
-        for program in candidate_programs(model, cluster) {
-            let Some(link) = program.connections().find(has_address) else { continue };
-            if program.has_unused_credentials(link.servers.name.as_str()) {
-                return Some(ConnectionCredentials::UNKNOWN);
-            }
-            return Some(program.credentials_of(&link));
-        }
-        None
     }
 
     /// The broker and its listener that answer, if a broker does.
@@ -194,18 +120,6 @@ pub fn connections_of_setting<'m>(
             Caller { name: &client.name, client: Some(client), process: client.process, key: key.as_str() };
         caller.connect_to(model, cluster, value)
     })
-}
-
-/// The known programs that a cluster's clients may be: its own, followed by all if it has no nodes or other clusters' clients use it.
-fn candidate_programs<'m>(model: &'m Model, cluster: &'m Cluster) -> impl Iterator<Item = &'m Neighbour> {
-    let in_cluster = cluster.neighbours.iter().filter_map(|at| model.neighbours.get(*at));
-    let may_be_any = !cluster.foreign_bootstraps.is_empty() || cluster.nodes.is_empty();
-    in_cluster.chain(model.neighbours.iter().take_while(move |_| may_be_any))
-}
-
-/// Returns `true` if `client` is `program`: both are the same process or, outside containers, have the same name.
-fn runs_program(client: &Client, program: &Neighbour) -> bool {
-    if client.process.is_some() { program.process == client.process } else { program.name == client.name }
 }
 
 /// Adds the connections of each bootstrap setting that refers to this cluster, including those in the clients of other clusters.

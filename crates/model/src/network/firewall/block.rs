@@ -59,9 +59,12 @@ impl Model {
 
         // KL240 is about the controller's machine, so a block by the caller's firewall is never reported as certain.
         let possible_blocks = outgoing.map(|block| FirewallBlock { is_certain: false, ..block });
+        // A certain block is preferred, because `false` sorts first.
         let mut block = incoming.chain(possible_blocks).min_by_key(|block| !block.is_certain)?;
         // If nothing here opens a port for Kafka, the missing inventory probably does.
-        block.is_certain &= !self.is_on_unlisted_hosts(to) || opens_kafka_port(block.firewall, to);
+        if self.is_on_unlisted_hosts(to) && !opens_kafka_port(block.firewall, to) {
+            block.is_certain = false;
+        }
         Some(block)
     }
 
@@ -173,13 +176,13 @@ impl Address {
 
 /// Returns the node's IP address in the voter list, or else its address with the longest common prefix with `peer`.
 fn node_address(node: &Node, peer: Option<Ipv4Addr>) -> Address {
-    let as_voter = node.voters().and_then(|(_, voters)| voters.get(node.id()?)?.host());
+    let as_voter = node.host_as_voter();
     if let Some(address) = as_voter.and_then(machine_address) {
         return Address::Known(address);
     }
 
     let distance = |own: &Ipv4Addr| peer.map_or(u32::MAX, |peer| own.to_bits() ^ peer.to_bits());
-    let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
+    let listeners = node.advertised_and_opened_listeners();
     let inventory_address = node.host.as_ref().and_then(|host| host.address.as_deref());
     let hosts = listeners.filter_map(|listener| listener.host()).chain(inventory_address);
 

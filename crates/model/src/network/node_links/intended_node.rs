@@ -38,7 +38,7 @@ impl<'m> ListedController<'_, 'm> {
 
     /// Finds the node by its id or name, or else by a search whose result is cached.
     pub(super) fn intended_node(&self, cache: &mut IntendedNodeCache<'m>) -> IntendedNode<'m> {
-        let with_id = self.asked.id.map_or(&[][..], |id| self.members.with_id(Some(id)));
+        let with_id = self.asked.id.map_or(&[][..], |id| self.members.with_id(id));
         let direct_match = match with_id {
             [] => self.find_by_name(),
             [only] => Some(*only),
@@ -105,8 +105,10 @@ impl<'m> ListedController<'_, 'm> {
             LinkOutcome::Reaches(..)
             | LinkOutcome::Blocked(LinkBarrier::WrongPort { listener: Some(_), .. }) => true,
             _ => {
-                candidate.may_be_controller()
-                    && (!self.is_on_shared_machine() || !self.has_other_entry(candidate))
+                // With `1@host:9093,2@host:9094`, a controller on `host` may be the one that the other entry means.
+                let is_meant_by_other_entry =
+                    || self.is_on_shared_machine() && self.has_other_entry(candidate);
+                candidate.may_be_controller() && !is_meant_by_other_entry()
             }
         };
         is_intended.then_some(candidate)
@@ -115,7 +117,8 @@ impl<'m> ListedController<'_, 'm> {
     /// Picks a controller by its port, when neither the id nor the host identifies one.
     fn find_by_port(&self) -> Option<&'m Node> {
         let members = self.members;
-        let candidates = if self.asked.id.is_some() { members.with_id(None) } else { &members.controllers };
+        let candidates =
+            if self.asked.id.is_some() { members.with_unknown_id() } else { &members.controllers };
         let best = self.best_candidate(candidates.iter().copied())?;
 
         // If all entries have the same port, each controller must accept it, so pick the one with the worst outcome.
@@ -126,7 +129,11 @@ impl<'m> ListedController<'_, 'm> {
 
         let are_all_in_files =
             members.controllers.len() >= self.list.len() || best.is_template_for_all_voters();
-        (are_all_in_files || !matches!(self.trace(best), LinkOutcome::Blocked(_))).then_some(best)
+        // If some controllers are not in the files, an entry that cannot reach `best` may be for one of those.
+        if !are_all_in_files && matches!(self.trace(best), LinkOutcome::Blocked(_)) {
+            return None;
+        }
+        Some(best)
     }
 
     /// The candidate to which the connection gets furthest. Ties go to a controller, and then to a node that no other entry refers to.

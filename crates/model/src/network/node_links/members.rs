@@ -18,7 +18,7 @@ pub(super) struct LinkMembers<'m> {
     pub(super) nodes: Vec<&'m Node>,
     /// The KRaft nodes that may be controllers.
     pub(super) controllers: Vec<&'m Node>,
-    /// The controllers, by node id.
+    /// The controllers, by node id. Those with an unknown id are under `None`.
     by_id: HashMap<Option<i32>, Vec<&'m Node>>,
     /// Whether all nodes are in one project.
     pub(super) is_one_deployment: bool,
@@ -60,9 +60,14 @@ impl<'m> LinkMembers<'m> {
         members
     }
 
-    /// The controllers with this id; with `None`, those whose id is unknown.
-    pub(super) fn with_id(&self, id: Option<i32>) -> &[&'m Node] {
-        self.by_id.get(&id).map_or(&[], Vec::as_slice)
+    /// The controllers with this id.
+    pub(super) fn with_id(&self, id: i32) -> &[&'m Node] {
+        self.by_id.get(&Some(id)).map_or(&[], Vec::as_slice)
+    }
+
+    /// The controllers whose id is unknown.
+    pub(super) fn with_unknown_id(&self) -> &[&'m Node] {
+        self.by_id.get(&None).map_or(&[], Vec::as_slice)
     }
 
     /// The controllers that serve the quorum on this port; if there are none, one node with another listener there.
@@ -93,9 +98,9 @@ impl<'m> LinkMembers<'m> {
     fn lists_unseen_machines(&self) -> bool {
         let Some(node) = self.controllers.first() else { return false };
         let mut unseen = link_address::readable_quorum_entries(node);
-        unseen.retain(|entry| entry.id.is_none() || self.with_id(entry.id).is_empty());
+        unseen.retain(|entry| entry.id.is_none_or(|id| self.with_id(id).is_empty()));
         unseen.retain(|entry| entry.host().is_some_and(|host| self.is_other_machine(node, host)));
-        unseen.len() > self.with_id(None).len()
+        unseen.len() > self.with_unknown_id().len()
     }
 
     /// Whether `host`, as used by `node`, is the address of another machine.
@@ -189,14 +194,16 @@ impl<'m> LinkMembers<'m> {
             self.controllers
                 .iter()
                 .filter(|controller| {
-                    host_as_voter(controller).is_some_and(|host| has_address(controller, host))
+                    controller.host_as_voter().is_some_and(|host| has_address(controller, host))
                 })
                 .count()
         });
-        if matching_voters == 0 || has_address(node, host) || self.with_id(node.id()).len() > 1 {
+        let shares_id = || self.by_id.get(&node.id()).is_some_and(|controllers| controllers.len() > 1);
+        if matching_voters == 0 || has_address(node, host) || shares_id() {
             return None;
         }
 
+        // The address is only taken for a mistake if at least two voters match their nodes, and at most one does not.
         let is_only_mismatch = matching_voters > 1 && matching_voters + 1 >= self.controllers.len();
         match listeners.iter().find(|listener| differ_within_one_network(listener.host.as_str(), host)) {
             Some(listener) if is_only_mismatch => {
@@ -235,16 +242,11 @@ impl<'m> LinkMembers<'m> {
 
 /// The ports that a broker advertises with this host.
 pub(super) fn advertised_ports(node: &Node, host: &str) -> Vec<u16> {
-    let all = node.advertised_listeners().into_iter().map(|advertised| advertised.listener);
-    all.filter(|listener| listener.host.as_str().eq_ignore_ascii_case(host))
+    let listeners = node.advertised_listeners().into_iter().map(|advertised| advertised.listener);
+    listeners
+        .filter(|listener| listener.host.as_str().eq_ignore_ascii_case(host))
         .filter_map(|listener| listener.port())
         .collect()
-}
-
-/// The host in the node's own entry in its voter list.
-fn host_as_voter(node: &Node) -> Option<&str> {
-    let (_, voters) = node.voters()?;
-    voters.get(node.id()?)?.host()
 }
 
 fn has_address(node: &Node, host: &str) -> bool {
@@ -262,8 +264,7 @@ fn addresses(node: &Node) -> impl Iterator<Item = &str> {
 
 /// The listeners whose host is known and is neither loopback nor a wildcard. Advertised listeners come first.
 fn listeners_with_specific_host(node: &Node) -> Vec<Listener<'_>> {
-    let all = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
-    all.filter(has_specific_host).collect()
+    node.advertised_and_opened_listeners().filter(has_specific_host).collect()
 }
 
 fn has_specific_host(listener: &Listener<'_>) -> bool {

@@ -55,11 +55,3 @@ impl<'m> PeerIndex<'m> {
         })
     }
 }
-
-impl Model {
-    /// Returns `false` for a node whose service is scaled to zero.
-    pub fn has_replicas(&self, node: &Node) -> bool {
-        let replicas = self.process_of(node).and_then(|process| process.workload().count.as_ref());
-        replicas.is_none_or(|count| count.known_str().is_none_or(|count| count.trim() != "0"))
-    }
-}

@@ -226,15 +226,15 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         let asked = self.asked.host();
 
         if address::is_loopback(bound) {
+            // A published port never leads to the container's loopback address.
             let is_local = match asked {
                 Some(host) => self.means_loopback(host) && !is_published,
                 None => self.model.may_share_host(self.from, self.to),
             };
-            return if is_local {
-                reaches
-            } else {
-                LinkOutcome::Blocked(LinkBarrier::BoundToLoopback(listener))
-            };
+            if is_local {
+                return reaches;
+            }
+            return LinkOutcome::Blocked(LinkBarrier::BoundToLoopback(listener));
         }
 
         let Some(asked) = asked else { return reaches };
@@ -251,7 +251,10 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         if is_bound_elsewhere {
             return LinkOutcome::Blocked(LinkBarrier::BoundElsewhere(listener));
         }
-        if !is_container && (hosts_differ(bound, asked) || address::is_loopback(asked)) {
+
+        // On a machine, two different hosts may or may not be the same interface.
+        let may_be_other_interface = || hosts_differ(bound, asked) || address::is_loopback(asked);
+        if !is_container && may_be_other_interface() {
             return LinkOutcome::Unknown(UnknownRoute::Interface(listener));
         }
         reaches

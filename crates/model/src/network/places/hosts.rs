@@ -1,4 +1,4 @@
-//! Which nodes run on one host, or in one network stack.
+//! Which nodes run on one host, or in one network stack, which share networks with other projects, and which run at the same time.
 
 use crate::deployments::instance::Networking;
 use crate::deployments::process::Process;
@@ -125,13 +125,14 @@ impl Model {
                 || self.compose.stages.are_enabled_together(at_a.deployment, workload_a, workload_b);
         }
 
-        // Two projects in one folder that take the same service and id from the same line are alternatives. In KRaft mode, the
-        // voters show how many of them run.
+        // Two projects in one folder that take the same service and id from the same line are alternatives, unless they were
+        // rendered for hosts. In KRaft mode, the voters show how many of them run.
         let id_span = |node: &Node| node.id_setting().map(|setting| setting.value.span());
         let is_same_service = a.folder == b.folder
             && process_a.name.as_str() == process_b.name.as_str()
             && id_span(a) == id_span(b);
-        !is_same_service || a.is_kraft() || a.host.is_some()
+        let are_alternatives = is_same_service && !a.is_kraft() && a.host.is_none();
+        !are_alternatives
     }
 
     /// Whether two nodes share a network stack; `None` if that is unknown.
@@ -195,7 +196,7 @@ fn are_for_two_hosts(a: &Node, b: &Node) -> bool {
 
 /// Whether all listeners and voters of the node have loopback or wildcard addresses, which do not identify a host.
 fn has_only_local_addresses(node: &Node) -> bool {
-    let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, list)| list.iter());
+    let listeners = node.advertised_and_opened_listeners();
     let voters = node.voters().into_iter().flat_map(|(_, list)| list.iter());
     let mut hosts = listeners.map(|listener| listener.host).chain(voters.map(|voter| voter.address.host));
     hosts.all(|host| {

@@ -81,7 +81,7 @@ impl HostNameIndex {
 
 /// The outside addresses that a node claims as its own, in lower case.
 fn claimed_hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
-    let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
+    let listeners = node.advertised_and_opened_listeners();
     let from_path = node.host.is_none().then(|| hosts_in_path(node));
     let from_inventory =
         node.host.iter().flat_map(|host| [&host.name].into_iter().chain(&host.address)).map(String::as_str);

@@ -34,7 +34,8 @@ impl Model {
     pub fn process_named(&self, deployment: DeploymentRef, name: &str) -> Option<ProcessRef> {
         let by_name = &self.host_names.deployments.get(deployment)?.by_name;
         let name_of = |process: usize| Some(self.process(ProcessRef { deployment, process })?.name.as_str());
-        let process = *by_name.get(by_name.partition_point(|at| name_of(*at) < Some(name)))?;
+        let sorts_before_name = |process: &usize| name_of(*process).is_none_or(|other| other < name);
+        let process = *by_name.get(by_name.partition_point(sorts_before_name))?;
         (name_of(process) == Some(name)).then_some(ProcessRef { deployment, process })
     }
 

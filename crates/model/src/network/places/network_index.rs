@@ -7,10 +7,17 @@ use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::sort::StableSort as _;
 use kraftlint_reading::source::path;
 
-/// For each network id and host name, the services with that name, ordered by the folder of their project.
-///
-/// The id `None` is the flat network of Kubernetes.
-pub(super) type NamesByNetwork = HashMap<Option<u32>, HashMap<Box<str>, Vec<NameOwner>>>;
+/// For each network and host name, the services with that name, ordered by the folder of their project.
+pub(super) type NamesByNetwork = HashMap<SharedNetwork, HashMap<Box<str>, Vec<NameOwner>>>;
+
+/// A network that several deployments may use.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) enum SharedNetwork {
+    /// A network of a container engine, with the id that [`find_shared_networks`] gave it.
+    Engine(u32),
+    /// The network of Kubernetes, which has all pods.
+    Flat,
+}
 
 /// A service that has a host name on a shared network.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -109,19 +116,20 @@ pub(super) fn names_by_network(
     networks
 }
 
-/// The ids of the shared networks on which the name of `service` resolves, followed by `None` if it resolves on the flat network.
+/// The shared networks on which the name of `service` resolves. A name without a process is treated as being on the flat network.
 fn networks_with_name(
     deployment: &Deployment,
     names: &ServiceNames,
     service: &NamedService,
-) -> impl Iterator<Item = Option<u32>> {
+) -> impl Iterator<Item = SharedNetwork> {
     let process = service.process.and_then(|index| deployment.processes.get(index));
     let keys = process.into_iter().flat_map(|process| &process.instance.networks);
     let shared = keys
         .filter(|key| service.network.as_deref().is_none_or(|only| only == *key))
         .filter_map(|key| names.shared_network_id(key));
-    let flat = process.is_none_or(|process| process.instance.is_on_flat_network()).then_some(None);
-    shared.map(Some).chain(flat)
+    let flat =
+        process.is_none_or(|process| process.instance.is_on_flat_network()).then_some(SharedNetwork::Flat);
+    shared.map(SharedNetwork::Engine).chain(flat)
 }
 
 /// Returns the folder of a deployment.

@@ -1,7 +1,7 @@
 //! Name resolution on the networks that several deployments use.
 
 use super::ResolvedHost;
-use super::network_index::{NameOwner, folder_of};
+use super::network_index::{NameOwner, SharedNetwork, folder_of};
 use super::variants::MAX_VARIANTS;
 use crate::model::Model;
 use crate::table::ProcessRef;
@@ -19,10 +19,12 @@ impl Model {
         }
         let names = self.host_names.deployments.get(from.deployment)?;
         let instance = &self.process(from)?.instance;
-        let shared_networks =
-            instance.networks.iter().filter_map(|key| names.shared_network_id(key)).map(Some);
-        // The id `None` is the flat network of Kubernetes.
-        let flat_network = instance.is_on_flat_network().then_some(None);
+        let shared_networks = instance
+            .networks
+            .iter()
+            .filter_map(|key| names.shared_network_id(key))
+            .map(SharedNetwork::Engine);
+        let flat_network = instance.is_on_flat_network().then_some(SharedNetwork::Flat);
         shared_networks.chain(flat_network).find_map(|network| {
             let owners = self.host_names.networks.get(&network)?.get(name)?;
             self.nearest_owner(from, name, owners)

@@ -16,7 +16,7 @@ use kraftlint_reading::text::Slice;
 impl Model {
     /// Like [`Model::host_port_target`], but ignores unknown mappings that cannot lead to a `wanted` listener.
     ///
-    /// An empty list means any listener.
+    /// If `wanted` is empty, or one of its ports is unknown, no mapping is ignored.
     pub fn host_port_target_for_listeners(
         &self,
         node: &Node,
@@ -90,23 +90,36 @@ fn may_forward_port(process: &Process, port: u16) -> bool {
     process.instance.may_have_more_ports || process.instance.ports.iter().any(may_use_port)
 }
 
-/// The ports of the listeners, or an empty list if any of them is unknown.
-fn ports_of(listeners: &[Listener<'_>]) -> Vec<u16> {
-    listeners.iter().map(|listener| listener.port()).collect::<Option<_>>().unwrap_or_default()
+/// The container ports that a caller wants to reach.
+enum WantedPorts {
+    /// Any port may be the right one.
+    Any,
+    Only(Vec<u16>),
+}
+
+/// The ports of the listeners. If there are no listeners, or one has an unknown port, any port is wanted.
+fn ports_of(listeners: &[Listener<'_>]) -> WantedPorts {
+    let ports: Option<Vec<u16>> = listeners.iter().map(|listener| listener.port()).collect();
+    match ports {
+        Some(ports) if !ports.is_empty() => WantedPorts::Only(ports),
+        _ => WantedPorts::Any,
+    }
 }
 
 /// The ports of the node's controller listeners. If the settings for these are missing, the `asked` port is assumed to be intended.
-fn controller_ports(node: &Node, asked: u16) -> Vec<u16> {
+fn controller_ports(node: &Node, asked: u16) -> WantedPorts {
     if ["listeners", "controller.listener.names"].iter().any(|key| node.lookup(key).is_unset()) {
-        return vec![asked];
+        return WantedPorts::Only(vec![asked]);
     }
     ports_of(&node.controller_listeners().unwrap_or_default())
 }
 
-/// Whether a mapping with an unknown host port leads to one of the container ports `targets`. An empty list means any port.
-fn has_unknown_host_port(process: &Process, targets: &[u16]) -> bool {
-    let may_lead_to_target =
-        |entry: &PortMapping| targets.is_empty() || targets.iter().any(|port| entry.target.covers(*port));
+/// Whether a mapping with an unknown host port leads to one of the `wanted` container ports.
+fn has_unknown_host_port(process: &Process, wanted: &WantedPorts) -> bool {
+    let may_lead_to_target = |entry: &PortMapping| match wanted {
+        WantedPorts::Any => true,
+        WantedPorts::Only(ports) => ports.iter().any(|port| entry.target.covers(*port)),
+    };
     process.instance.ports.iter().any(|entry| entry.published_unknown && may_lead_to_target(entry))
 }
 

@@ -35,7 +35,8 @@ impl Model {
         })
     }
 
-    /// Like [`Model::host_port_target`]. If no known mapping publishes the port, `has_unknown_mapping` decides between `Unknown` and `No`.
+    /// Like [`Model::host_port_target`]. If no known mapping publishes the port, the result is `Unknown` if
+    /// `has_unknown_mapping` returns `true`, and `Unpublished` otherwise.
     pub(super) fn host_port_target_unless(
         &self,
         node: &Node,
@@ -120,15 +121,18 @@ impl Model {
 
         let advertised = node.advertised().into_iter().flat_map(|(_, all)| all.iter());
         let mut hosts = Vec::from_iter(advertised.map(|listener| listener.host()));
-        if let Some((_, voters)) = node.voters().filter(|_| node.is_controller() || !node.is_broker()) {
-            hosts.push(node.id().and_then(|id| voters.get(id)?.host()));
+        let may_be_voter = || node.is_controller() || !node.is_broker();
+        if node.voters().is_some() && may_be_voter() {
+            hosts.push(node.host_as_voter());
         }
 
         let is_other_address = |host: &str| {
             host != fixed_address
                 && (address::is_ip(host) || address::is_loopback(host) || process.has_host_name(host))
         };
-        hosts.is_empty() || !hosts.into_iter().all(|host| host.is_some_and(is_other_address))
+        // An unknown host, or a name that is not the container's, may stand for the fixed address.
+        let may_be_fixed_address = |host: Option<&str>| !host.is_some_and(is_other_address);
+        hosts.is_empty() || hosts.into_iter().any(may_be_fixed_address)
     }
 }
 
