@@ -13,7 +13,9 @@ impl SimulatedDisk {
         for option in options {
             flags.push_str(option.as_str().strip_prefix('-')?);
         }
-        if flags.contains(|flag| !"Eqs".contains(flag)) || !self.is_relevant(name.as_str()) {
+        // Other flags, such as `-v` and `-i`, may change which lines match.
+        let has_unsupported_flag = flags.contains(|flag| !"Eqs".contains(flag));
+        if has_unsupported_flag || !self.is_relevant(name.as_str()) {
             return None;
         }
         self.budget = self.budget.saturating_sub(COST_PER_PATTERN);

@@ -41,6 +41,7 @@ pub struct SimulatedDisk {
     variables: HashMap<String, Option<Text>>,
     /// The commands that may have changed files which they do not name exactly, in the order in which they ran.
     suspects: Vec<SuspectCommand>,
+    /// The files and folders that were copied or mounted onto the disk, the latest last.
     placed: Vec<PlacedPath>,
     /// The index of the first of the `suspects` that ran after Kafka's archive was unpacked. Applies to files that are not `placed`.
     first_suspect_after_unpacking: usize,
@@ -103,6 +104,8 @@ pub fn size_limit_gap(disk: &SimulatedDisk) -> Option<InputGap> {
 }
 
 /// Returns the last known content of a file, and how the file may differ from it now.
+///
+/// Reading is charged to the budget. There is no content for a pattern such as `*.properties`, or once the budget is used up.
 pub fn last_known(
     disk: &mut SimulatedDisk,
     name: &str,
@@ -227,7 +230,7 @@ impl SimulatedDisk {
         self.files.iter().position(|file| is_same_file(&file.path, path))
     }
 
-    /// Returns `true` if the file may be a property file, or become a part of one.
+    /// Returns `true` if the file is worth simulating: its name suggests a property file or a template, or a command has written it.
     fn is_relevant(&self, name: &str) -> bool {
         name.contains(".prop") || is_template(name) || self.was_written(name)
     }

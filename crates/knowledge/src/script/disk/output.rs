@@ -43,6 +43,7 @@ impl SimulatedDisk {
         }
     }
 
+    /// Returns the output of `cat` for these files, if all of them are known.
     fn concatenate(
         &mut self,
         first: &Text,
@@ -81,6 +82,7 @@ impl SimulatedDisk {
             return Some(output);
         }
 
+        // `truncated` is empty unless the command writes to `> FILE`.
         let gap = gap_for_change(self.truncated.first()?, true);
         self.input_uncertainty.add(&change, &gap, input.text.as_str(), &mut self.uncertainty_budget);
         Some(input)

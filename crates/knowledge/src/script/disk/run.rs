@@ -55,6 +55,7 @@ impl SimulatedDisk {
         let is_local = command.hosts.is_empty();
         let mut effects = effects(command);
         if !is_local {
+            // Of `ssh host cmd > FILE`, only the redirection affects this disk.
             effects.retain(|effect| matches!(effect, FileEffect::Print { .. }));
         }
         for effect in &effects {
@@ -124,6 +125,7 @@ impl SimulatedDisk {
     fn update_environment(&mut self, command: &Command) {
         let program = command.program();
         if command.is_export || command.words.is_empty() {
+            // Only a certain `export` is known to reach the environment. Any other assignment makes the value unknown.
             let is_certain = program == "export" && !command.is_conditional;
             for (name, value) in &command.assignments {
                 self.variables.insert(name.as_str().to_owned(), is_certain.then(|| value.clone()));
@@ -136,6 +138,7 @@ impl SimulatedDisk {
                 }
             }
             "eval" => self.variables.clear(),
+            // A sourced file that was followed has its own commands in the list.
             "." | "source" | "let" if !command.only_starts_commands => self.variables.clear(),
             _ => {}
         }
@@ -155,6 +158,7 @@ impl SimulatedDisk {
                 self.change_folder(&folder.as_str().replace('*', HOLE.encode_utf8(&mut [0; 4])));
             }
             ("cd", []) if !command.is_conditional => self.change_folder("~"),
+            // The end of a subshell restores the directory even if the subshell is conditional.
             (")" | "popd", []) if program == ")" || !command.is_conditional => {
                 self.folder = self.folder_stack.pop().unwrap_or_else(|| UNKNOWN_FOLDER.to_owned());
             }
@@ -170,7 +174,7 @@ fn unpacks_kafka(command: &Command) -> bool {
     command.program() == "tar" && !creates_archive(command) && command.texts().skip(1).any(is_kafka_archive)
 }
 
-/// Returns `true` if `command` is a download, and `file` is a local shell script.
+/// Returns `true` if `command` is `curl` or `wget`, and `file` is a local shell script rather than its URL.
 fn downloads_script(command: &Command, file: &Text) -> bool {
     matches!(command.program(), "curl" | "wget")
         && by_name::has_sh_extension(file.as_str())

@@ -1,3 +1,5 @@
+//! Tests what is known about `server.properties` after a script has edited it.
+
 use super::SimulatedDisk;
 use crate::script::{ShellOptions, text_of};
 use kraftlint_reading::source::FileId;
@@ -6,7 +8,7 @@ const NAME: &str = "server.properties";
 const ORIGINAL: &str = "node.id=1\n#rack=a\nlisteners=A://:1\nadvertised.listeners=A://localhost:1\n";
 
 /// Returns the content of `server.properties` after `script` has run, if it is known.
-fn after(script: &str) -> Option<String> {
+fn content_after(script: &str) -> Option<String> {
     let text = |text: &str| text_of(FileId(0), text);
     let variables = [(text("HOST"), text("kafka-2"))];
     let shell = ShellOptions { variables: &variables, has_no_other_variables: true, unrolls: true };
@@ -20,9 +22,12 @@ fn after(script: &str) -> Option<String> {
 #[test]
 fn envsubst_only_sees_the_environment() {
     let script = "cat > template <<'EOF'\na=${HOST}:$PORT\nEOF\nexport PORT=1\nenvsubst < template > server.properties";
-    assert_eq!(after(script).as_deref(), Some("a=kafka-2:1\n"));
-    assert_eq!(after(&script.replace("export ", "")), None);
-    assert_eq!(after(&script.replace("envsubst", "PORT=2 envsubst")).as_deref(), Some("a=kafka-2:2\n"));
+    assert_eq!(content_after(script).as_deref(), Some("a=kafka-2:1\n"));
+    assert_eq!(content_after(&script.replace("export ", "")), None);
+    assert_eq!(
+        content_after(&script.replace("envsubst", "PORT=2 envsubst")).as_deref(),
+        Some("a=kafka-2:2\n")
+    );
 }
 
 #[test]
@@ -51,19 +56,19 @@ fn what_is_not_followed_is_unknown() {
         "sed -i s/1/2/ {server,broker}.properties",
         "P=1; : $((P += 1)); echo a=$P >> $F",
     ] {
-        assert_eq!(after(&format!("F={NAME}\n{script}\n")), None, "{script}");
+        assert_eq!(content_after(&format!("F={NAME}\n{script}\n")), None, "{script}");
     }
 }
 
 #[test]
 fn a_file_that_doubles_again_and_again_becomes_unknown() {
-    assert_eq!(after(&"sed -i 's/.*/&&/' server.properties\n".repeat(64)), None);
-    assert_eq!(after(&"cat server.properties >> server.properties\n".repeat(64)), None);
+    assert_eq!(content_after(&"sed -i 's/.*/&&/' server.properties\n".repeat(64)), None);
+    assert_eq!(content_after(&"cat server.properties >> server.properties\n".repeat(64)), None);
 }
 
 proptest::proptest! {
     #[test]
     fn any_script_has_a_result(script in r#"(sed -i |sed -E |echo -e |printf |cat |tee |envsubst| server\.properties|'s/|/g'|[/'"é漢\\&%s1$(){}\[\]*.|;<>a= \n]|>> |<<E\n|\nE\n|f\(\) \{ |; \}|\nf |for i in 1 2; do |; done|if \[ -[nz] |\]; then |; else |; elif |; fi|return|break|A\+?=\(|\$\(\(|\$\{HOST:1\})*"#) {
-        after(&script);
+        content_after(&script);
     }
 }

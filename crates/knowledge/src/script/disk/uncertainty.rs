@@ -142,10 +142,12 @@ impl FileUncertainty {
         }
     }
 
+    /// Returns this uncertainty for a file that may have changed, without blaming any line or command.
     pub(super) fn touched(self) -> FileUncertainty {
         FileUncertainty { is_touched: true, ..self }
     }
 
+    /// Adds the uncertainty of `other`. The edit and the unread program of `self` take precedence.
     pub(super) fn merge(&mut self, other: FileUncertainty) {
         self.lines.extend(other.lines);
         self.edit = self.edit.take().or(other.edit);
@@ -201,6 +203,7 @@ impl SuspectCommand {
                 lines.iter().any(|line| is_setting(line))
             }
             change if has_unknown_ending(written) => matches!(change, FileChange::Sed(_)),
+            // `/opt/kafka/config/x` is likely to be `/opt/kafka_2.13/config/x`, but not `/tmp/x`.
             _ if self.affected == AffectedFiles::SameName && are_absolute => {
                 folder_name(written) == folder_name(path)
             }

@@ -64,12 +64,14 @@ impl SimulatedDisk {
         if edits_existing_file {
             self.add_suspect(suspect(AffectedFiles::SameName, FileChange::Any));
         }
+        // After `ln`, the write also changes the file under its other name.
         for written in self.links.clone().into_iter().filter(|pair| pair.contains(&path)).flatten() {
             self.add_suspect(SuspectCommand {
                 written: Some(written),
                 ..suspect(AffectedFiles::SameName, FileChange::Any)
             });
         }
+        // A partly unknown path, such as `$DIR/server.properties`, may be that of another file.
         if path.has_hole() || self.files.iter().any(|other| other.path.has_hole()) {
             self.add_suspect(suspect(AffectedFiles::MatchingPath, change));
         }
@@ -86,8 +88,8 @@ impl SimulatedDisk {
 
     /// Returns the content of the file `name` after a write, and how the real file may differ from it.
     ///
-    /// If the command may not run or its result is unknown, the file keeps its old content. In the second case, `fallback` has
-    /// the change to assume.
+    /// The file keeps its old content if the command may not run, or if the result is unknown or exceeds [`MAX_FILE_SIZE`].
+    /// For an unknown result, `fallback` has the change to assume. The first property file that grows too large is recorded.
     fn state_after_write(
         &mut self,
         command: &Command,
@@ -138,11 +140,11 @@ impl SimulatedDisk {
 /// Returns the files that a write to `name` may affect, or `None` if the name identifies one file. `path` is the resolved name.
 fn files_of_ambiguous_target(name: &str, path: &str) -> Option<AffectedFiles> {
     let is_properties = name.ends_with(".properties");
-    // `> "$FILE"`, `*.properties`, or `server.properties` in an unknown working directory.
-    if (has_unknown_ending(name) && !is_backup(name))
-        || is_pattern(name)
-        || (is_properties && is_pattern(path))
-    {
+    // `> "$FILE"`
+    let may_have_any_name = has_unknown_ending(name) && !is_backup(name);
+    // `*.properties`, or `server.properties` in an unknown working directory.
+    let matches_several_files = is_pattern(name) || (is_properties && is_pattern(path));
+    if may_have_any_name || matches_several_files {
         return Some(AffectedFiles::All);
     }
     // `server.properties.$(date +%s)` or `server-$ID.properties`.

@@ -17,7 +17,7 @@ pub(super) fn apply(script: &mut Script, parts: &[MakefilePart<'_>]) {
         return;
     }
     for command in &mut script.commands {
-        command.is_conditional |= branches.recipe_branch(command).likelihood >= BranchLikelihood::Unknown;
+        command.is_conditional |= !branches.recipe_branch(command).likelihood.is_taken_by_default();
     }
 
     let mut removed = formats_for_other_setups(&script.commands, &branches);
@@ -102,7 +102,7 @@ impl FormatInBranch {
             id,
             branch: if id_branch.likelihood > line_branch.likelihood { id_branch } else { line_branch },
             has_id_only_on_request: id_branch.likelihood == BranchLikelihood::OnRequest
-                && line_branch.likelihood < BranchLikelihood::OnRequest,
+                && !line_branch.likelihood.is_skipped_by_default(),
         })
     }
 }
@@ -116,8 +116,9 @@ fn formats_for_other_setups(commands: &[Command], branches: &ConditionalParts<'_
     let mut removed: HashSet<usize> =
         formats.iter().filter(|format| format.has_id_only_on_request).map(|format| format.index).collect();
 
-    // `ifdef PROD` may have one id for all nodes, and its `else` another one.
-    let by_default = formats.iter().filter(|format| format.branch.likelihood < BranchLikelihood::Unknown);
+    // `ifdef PROD` may have one id for all nodes, and its `else` another one. Nothing more is removed if the nodes agree
+    // in their first commands, in their last commands, and in those that a plain `make` runs.
+    let by_default = formats.iter().filter(|format| format.branch.likelihood.is_taken_by_default());
     if have_one_id(formats.iter()) && have_one_id(formats.iter().rev()) && have_one_id(by_default) {
         return removed;
     }
@@ -194,7 +195,7 @@ fn topics_for_other_setups(commands: &[Command], branches: &ConditionalParts<'_,
         // `ifdef TOPIC` around `--topic $(TOPIC)` only checks the caller's argument.
         let is_for_other_setup =
             topic.likelihood == BranchLikelihood::OnRequest && topic.name.known_str().is_some();
-        if is_for_other_setup || (has_alternative && topic.likelihood >= BranchLikelihood::Unknown) {
+        if is_for_other_setup || (has_alternative && !topic.likelihood.is_taken_by_default()) {
             removed.push(topic.index);
         }
     }

@@ -67,6 +67,7 @@ pub(super) fn is_name_char(character: char) -> bool {
     character.is_ascii_alphanumeric() || "_.-".contains(character)
 }
 
+/// Returns the variable name with which `text` begins, after any white space.
 fn first_name(text: &str) -> &str {
     text.trim_start().split(|character| !is_name_char(character)).next().unwrap_or_default()
 }

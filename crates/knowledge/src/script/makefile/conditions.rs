@@ -29,6 +29,17 @@ pub(super) enum BranchLikelihood {
 }
 
 impl BranchLikelihood {
+    /// Returns `true` if a plain `make`, without variables from the caller, certainly takes the branch.
+    pub(super) fn is_taken_by_default(self) -> bool {
+        matches!(self, BranchLikelihood::Always | BranchLikelihood::ByDefault)
+    }
+
+    /// Returns `true` if a plain `make`, without variables from the caller, certainly skips the branch.
+    pub(super) fn is_skipped_by_default(self) -> bool {
+        matches!(self, BranchLikelihood::OnRequest | BranchLikelihood::Never)
+    }
+
+    /// Returns the likelihood of the `else` that belongs to a branch with this likelihood.
     fn opposite(self) -> BranchLikelihood {
         match self {
             BranchLikelihood::Always => BranchLikelihood::Never,
@@ -97,6 +108,7 @@ impl<'c> MakeConditionals<'c> {
             }
         };
         self.branch_count += 1;
+        // A branch needs both to be reached and its condition to hold, so the less likely of the two (the `max`) applies.
         let current = MakeBranch { number: Some(self.branch_count), likelihood: reached.max(holds) };
         self.open.push(Conditional { current, falls_through: reached.max(holds.opposite()) });
         true
@@ -105,7 +117,7 @@ impl<'c> MakeConditionals<'c> {
     /// Applies what a line outside of the recipes does to the variables.
     pub(super) fn follow_statement(&mut self, line: Slice<'c>) {
         let (text, taken) = (line.as_str(), self.branch().likelihood);
-        if taken > BranchLikelihood::Unknown {
+        if taken.is_skipped_by_default() {
             return;
         }
         // If a plain `make` stops at `$(error …)`, the caller has to set variables.
@@ -119,7 +131,7 @@ impl<'c> MakeConditionals<'c> {
         if assigned.is_default && (self.values.contains_key(name) || self.may_be_set_elsewhere(name)) {
             return;
         }
-        let value = self.assigned_value(text).filter(|_| taken < BranchLikelihood::Unknown);
+        let value = self.assigned_value(text).filter(|_| taken.is_taken_by_default());
         self.values.insert(name, value);
     }
 

@@ -26,8 +26,10 @@ pub(super) struct MakeRecipe<'c> {
     pub(super) variable: Option<&'c str>,
 }
 
-/// Returns the lines outside of the recipes, without comments and the directives of conditionals. The text of a `define` is left out,
-/// unless an `$(eval)` may make lines of it.
+/// Returns the lines outside of the recipes, without comments and the directives of conditionals.
+///
+/// Tab-indented lines in a branch that is only taken on request are left out. So is the text of a `define`, unless an `$(eval)` may
+/// make lines of it.
 pub fn lines(makefile: Slice<'_>) -> Vec<MakeLine<'_>> {
     // `DC = docker compose` stays known if an indented `DC += --verbose` follows in `ifdef VERBOSE`, so `$(DC) down -v` is seen.
     let is_skipped = |part: &MakefilePart<'_>| {
@@ -75,6 +77,7 @@ struct Splitter<'c> {
 }
 
 impl<'c> Splitter<'c> {
+    /// Adds a line as a recipe line or a statement, or applies it as a directive. Blank lines and comments are dropped.
     fn add(&mut self, line: Slice<'c>) {
         let text = line.as_str();
         if text.starts_with('\t') && (self.is_in_rule || self.is_in_define) {
@@ -95,6 +98,7 @@ impl<'c> Splitter<'c> {
         }
     }
 
+    /// Adds a line that is not in a known recipe: a `define`, an assignment, the first line of a rule, or anything else.
     fn add_statement(&mut self, line: Slice<'c>) {
         let text = line.as_str();
         self.conditions.follow_statement(line);
@@ -111,8 +115,8 @@ impl<'c> Splitter<'c> {
 
         let is_export = matches!(text.split_whitespace().next(), Some("export" | "unexport"));
         if is_export || parse_make_assignment(line).is_some() || included_files(text).next().is_some() {
-            // A line that make skips does not end the rule.
-            self.is_in_rule &= self.conditions.branch().likelihood >= BranchLikelihood::Unknown;
+            // A line that make may skip does not end the rule.
+            self.is_in_rule &= !self.conditions.branch().likelihood.is_taken_by_default();
             return self.add_assignment(line);
         }
         // A macro such as `$(call RULE,up)` may have started a rule.
@@ -160,6 +164,7 @@ impl<'c> Splitter<'c> {
         }
     }
 
+    /// Adds a part in the current branch, unless make never takes that branch.
     fn push(&mut self, text: Slice<'c>, recipe: Option<MakeRecipe<'c>>) {
         let branch = self.conditions.branch();
         if branch.likelihood != BranchLikelihood::Never {

@@ -2,7 +2,6 @@
 //!
 //! From "Recipe Execution" in the manual of GNU make: each line gets a new shell, unless the makefile has the target `.ONESHELL`.
 
-use super::conditions::BranchLikelihood;
 use super::parts::{MakefilePart, split};
 use super::references;
 use super::variables::MakeVariables;
@@ -17,9 +16,10 @@ pub fn has_one_shell(makefile: Slice<'_>) -> bool {
     makefile.as_str().contains(".ONESHELL") && split(makefile).iter().any(asks_for_one_shell)
 }
 
+/// Returns `true` for a `.ONESHELL` statement that a plain `make` may read.
 fn asks_for_one_shell(part: &MakefilePart<'_>) -> bool {
     part.recipe.is_none()
-        && part.branch.likelihood <= BranchLikelihood::Unknown
+        && !part.branch.likelihood.is_skipped_by_default()
         && part.text.trim().as_str().starts_with(".ONESHELL")
 }
 
@@ -81,6 +81,7 @@ impl Expansion<'_> {
         push_literal(script, line.range(done..line.as_str().len()));
     }
 
+    /// Appends what a reference expands to: `$` for `$$`, a known value, the commands in `$(foreach …)` or `$(if …)`, or else a hole.
     fn push_reference(self, script: &mut Text, reference: Slice<'_>) {
         if reference.as_str() == "$$" {
             return script.push(reference.range(1..2));
@@ -122,6 +123,7 @@ fn commands_in(reference: Slice<'_>) -> Option<Slice<'_>> {
     let rest = match function {
         _ if call.contains("kafka-storage") => return None,
         "foreach" => after_comma(after_comma(arguments)?)?,
+        // Both branches would be read as if they ran, so an `$(if …)` that creates a topic is left out.
         "if" if !call.contains("--create") => after_comma(arguments)?.trim_end_matches(','),
         _ => return None,
     };

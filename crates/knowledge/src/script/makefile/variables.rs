@@ -26,12 +26,7 @@ impl MakeVariables {
     /// Collects the variables of a makefile and of the files that it includes. `read_file` returns the text of an included file.
     pub(super) fn read(makefile: Slice<'_>, read_file: &dyn Fn(&str) -> Option<String>) -> MakeVariables {
         let mut all_lines = lines(makefile);
-        let mut included = Vec::new();
-        for line in &all_lines {
-            for text in line.included_files().filter_map(read_file) {
-                included.push(Text::decoded(text, line.text.span()));
-            }
-        }
+        let included = read_included_files(&all_lines, read_file);
         all_lines.extend(included.iter().flat_map(|file| lines(file.slice())));
 
         let runs_make = contains_any(makefile.as_str(), &["MAKE)", "MAKE}", "\tmake ", "@make "]);
@@ -84,6 +79,7 @@ impl MakeVariables {
         let dependents = reversed(prerequisites);
         for (name, count) in change_counts {
             let affected = match changing_rules.get(name) {
+                // Each change is in a recipe.
                 Some(rules) if rules.len() == count => reachable_targets(
                     rules.iter().flat_map(|targets| targets.split_whitespace()),
                     &dependents,
@@ -103,6 +99,7 @@ impl MakeVariables {
         }
     }
 
+    /// Records `TARGETS: NAME = value`. The value is unknown if it is set with `?=` or inside a conditional.
     fn set_for_targets(&mut self, targets: &str, assigned: &MakeAssignment<'_>, line: MakeLine<'_>) {
         let name = assigned.name.as_str();
         let is_certain = !assigned.is_default && !line.is_conditional;
@@ -121,10 +118,22 @@ impl MakeVariables {
         if let Some(value) = target_specific.get(target) {
             return value.as_ref();
         }
+        // The global value only applies if the rule cannot inherit the value of another target.
         let inheriting_targets = self.inheriting_targets.get(name)?.as_ref()?;
         let is_affected = |target: &str| !is_literal(target) || inheriting_targets.contains(target);
         global.filter(|_| !target.is_empty() && !target.split_whitespace().any(is_affected))
     }
+}
+
+/// Returns the text of each file that one of the `statements` includes, with the span of that statement.
+fn read_included_files(statements: &[MakeLine<'_>], read_file: &dyn Fn(&str) -> Option<String>) -> Vec<Text> {
+    let mut included = Vec::new();
+    for line in statements {
+        for text in line.included_files().filter_map(read_file) {
+            included.push(Text::decoded(text, line.text.span()));
+        }
+    }
+    included
 }
 
 /// Records an assignment. The value becomes unknown if it has a hole, or if `key` was set before.

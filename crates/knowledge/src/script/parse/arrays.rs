@@ -8,7 +8,9 @@ use kraftlint_reading::text::{Slice, Text};
 const MAX_ARRAY_ITEMS: usize = 4096;
 
 impl Parser<'_, '_, '_> {
-    /// Reads the `(…)` of an array. Returns `false` if the `(` does not follow an assignment.
+    /// Reads the `(…)` of an array and adds it to the script's items. Returns `false` if the `(` does not follow an assignment.
+    ///
+    /// The array's values are only stored if commands are repeated.
     pub(super) fn read_array(&mut self) -> bool {
         self.turn_declaration_into_assignment();
         if !self.words.is_empty() {
@@ -19,7 +21,7 @@ impl Parser<'_, '_, '_> {
             return false;
         };
 
-        // The value of `$NAME` becomes unknown. The items are stored separately.
+        // The items are stored separately. The pending assignment becomes `NAME+=<hole>`, so that `$NAME` stays unknown.
         let extends = std::mem::replace(appends, true);
         value.text = Text::hole(value.span);
         value.has_random_uuid = false;

@@ -20,7 +20,7 @@ pub(super) struct OpenConditional {
 }
 
 impl Parser<'_, '_, '_> {
-    /// Starts to track an `if` or a `case`, whose first scope has just been opened.
+    /// Starts to track an `if` or a `case` whose first scope has just been opened, if commands are repeated.
     pub(super) fn begin_conditional(&mut self) {
         if self.state.is_unrolling() {
             let depth = self.state.scopes.len();
@@ -43,7 +43,7 @@ impl Parser<'_, '_, '_> {
         self.repetition.conditionals.last_mut().filter(|conditional| conditional.depth == depth && is_branch)
     }
 
-    /// Decides at `then` whether the branch runs.
+    /// Decides at `then` whether the branch runs. If no earlier branch has run and the test is a `grep`, the branch depends on it.
     pub(super) fn end_test(&mut self) {
         self.begin_branch(self.state.status);
         if self.current_conditional().is_some_and(|conditional| conditional.earlier_branch_ran == Some(false))
@@ -64,7 +64,7 @@ impl Parser<'_, '_, '_> {
         }
     }
 
-    /// Begins an `else`, after the previous branch has ended.
+    /// Begins an `else`, after the previous branch has ended. If a `grep` decided that branch, `else` needs the opposite result.
     pub(super) fn begin_else(&mut self) {
         self.begin_branch(Some(true));
         let previous_guard = self.current_conditional().and_then(|conditional| conditional.guard);
@@ -80,7 +80,7 @@ impl Parser<'_, '_, '_> {
         }
     }
 
-    /// Decides after a pattern such as `a|b*)` whether its branch runs.
+    /// Names a branch of `case` after its pattern, such as `a|b*)`, and decides whether it runs.
     pub(super) fn end_pattern(&mut self, written: &str) {
         self.state.name_branch(written);
         let subject = self.current_conditional().and_then(|conditional| conditional.subject.clone());
@@ -117,7 +117,7 @@ impl Parser<'_, '_, '_> {
         self.state.set_scope_runs(runs);
     }
 
-    /// Closes the scope of a branch that another one follows.
+    /// Closes the scope of a branch that another one follows, and records whether it has run and which `grep` result it needed.
     pub(super) fn end_branch(&mut self) {
         let guard = self.state.scopes.last().and_then(|scope| scope.guard);
         if let Some(conditional) = self.current_conditional() {

@@ -17,15 +17,12 @@ impl ShellState<'_> {
     ) {
         let Some((first, arguments)) = words.split_first() else { return };
         self.forget_computed_names(words);
+        let unsets_functions = || arguments.iter().any(|word| word.text.as_str() == "-f");
         match first.text.as_str() {
             program if is_declaration(program) => self.declare(words, is_uncertain, assignments),
             "set" | "shift" => self.change_arguments(words),
             // A certain `unset` leaves a variable unset, whereas the next arm only makes it unknown.
-            "unset"
-                if self.is_unrolling()
-                    && !is_uncertain
-                    && !arguments.iter().any(|word| word.text.as_str() == "-f") =>
-            {
+            "unset" if self.is_unrolling() && !is_uncertain && !unsets_functions() => {
                 for name in arguments.iter().filter_map(first_name_in) {
                     self.forget(name);
                     self.names_ever_set.remove(name);
@@ -68,7 +65,7 @@ impl ShellState<'_> {
     }
 
     /// Applies `set -e`, `set -euo pipefail`, `set -o errexit`, `set -a`, and their forms with `+`.
-    pub(super) fn read_set(&mut self, words: &[ShellWord]) {
+    pub(super) fn apply_set_options(&mut self, words: &[ShellWord]) {
         let mut words = words.iter().skip(1).map(|word| word.text.as_str());
         while let Some(option) = words.next()
             && option.starts_with(['-', '+'])
@@ -85,6 +82,8 @@ impl ShellState<'_> {
     }
 
     /// Forgets each variable that a computed name may refer to, as in `export "$name=$value"`, `export $(cat .env)` or `read "$name"`.
+    ///
+    /// Only applies if the container's files are followed. `$0` and `$PWD` are kept, and the set of names is no longer known.
     fn forget_computed_names(&mut self, words: &[ShellWord]) {
         // A function is read again when it is called, and then its arguments are known.
         let is_definition = self.is_unrolling() && self.function_depth > 0;
@@ -109,7 +108,7 @@ impl ShellState<'_> {
     /// Applies `export`, `declare`, `typeset`, `local` or `readonly`, and adds the variables with their values to `assignments`.
     fn declare(&mut self, words: &[ShellWord], is_uncertain: bool, assignments: &mut Vec<(Text, Text)>) {
         let Some((first, rest)) = words.split_first() else { return };
-        let (options, rest): (Vec<&ShellWord>, Vec<&ShellWord>) =
+        let (options, operands): (Vec<&ShellWord>, Vec<&ShellWord>) =
             rest.iter().partition(|word| word.text.as_str().starts_with(['-', '+']));
         let options: String = options.iter().map(|word| word.text.as_str()).collect();
         let exports = first.text.as_str() == "export" || options.contains('x');
@@ -120,10 +119,11 @@ impl ShellState<'_> {
             "declare" | "typeset" => is_in_function && !options.contains('g'),
             other => other == "local",
         };
-        for word in rest {
+        // Other options, such as `-i` and `-u`, may change what is assigned.
+        let may_transform_values = options.contains(|c| !"-agprx".contains(c));
+        for word in operands {
             let text = word.text.as_str();
-            // Other options, such as `-i` and `-u`, may change what is assigned.
-            if options.contains(|c| !"-agprx".contains(c)) {
+            if may_transform_values {
                 // With -n, the value names another variable.
                 let name_count = if options.contains('n') { 2 } else { 1 };
                 for name in names_in(text).take(name_count) {

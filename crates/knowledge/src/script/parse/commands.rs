@@ -1,6 +1,6 @@
-//! Reads lists of simple commands: their words, their assignments and the separators between them.
+//! Reads lists of simple commands, with their words, assignments and separators, and runs each command when it ends.
 
-use super::functions::Jump;
+use super::jumps::Jump;
 use super::list::{AndOr, FinishedCommand};
 use super::redirection::Redirections;
 use super::state::{ShellAssignment, ShellScopeKind, SimpleCommand};
@@ -39,6 +39,7 @@ impl Parser<'_, '_, '_> {
                 self.read_case_pattern();
                 continue;
             }
+            // In `[[ a < b && c ]]`, these characters neither redirect nor end the command.
             if self.head == Some(Head::Test) && matches!(c, '&' | '|' | '<' | '>' | '(' | ')' | ';' | '\n') {
                 if c != '\n' {
                     self.operators.push(TestOperator { sign: c, next_word: self.words.len() });
@@ -82,6 +83,7 @@ impl Parser<'_, '_, '_> {
         }
     }
 
+    /// Reads a line break and the here-documents after it. Ends the list, unless the line ends in `&&`, `||` or `|`.
     fn read_newline(&mut self) {
         self.offset += 1;
         self.read_here_documents();
@@ -182,6 +184,7 @@ impl Parser<'_, '_, '_> {
         match self.head {
             Some(Head::Test) if written == "=~" => self.match_regex(),
             Some(Head::Test) if rest.starts_with("]]") => self.end_command(),
+            // The `in` must follow a subject, which is a word or a variable that has expanded to no word.
             Some(Head::Case) if written == "in" && (self.words.len() > 1 || !self.reads.is_empty()) => {
                 self.end_command();
                 self.expects_pattern = true;
@@ -256,6 +259,8 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Adds a simple command, or the body of the function that it calls. A forked command is in a pipeline or in the background.
+    ///
+    /// Also records its status, connects its input, and applies `read` and jumps such as `return`.
     fn run_command(&mut self, command: SimpleCommand, is_forked: bool) {
         let (first, input) = (self.state.script.commands.len(), command.input.clone());
         if self.state.is_unreachable() {

@@ -1,9 +1,14 @@
-//! Reads the reserved words and parentheses that open and close compound commands and function definitions.
+//! Reads the syntax of compound commands and function definitions: reserved words, `(`, `((…))` and the patterns of `case`.
+//!
+//! A compound command is tracked on up to three stacks:
+//! - Its *block* ([`OpenBlock`]) covers all of it, such as `if … fi`, so that a redirection after it finds the commands inside.
+//! - A *scope* ([`super::state::ShellScope`]) covers a part that runs or is skipped as a whole, such as one branch or one round of a loop.
+//! - A *conditional* ([`super::branch::OpenConditional`]) links the scopes of an `if` or `case`, and knows if an earlier branch has run.
 
+use super::expansion::arithmetic_length;
 use super::list::{ExpectedStatus, FinishedCommand};
 use super::messages::CompoundCommand;
 use super::state::ShellScopeKind;
-use super::word::arithmetic_length;
 use super::{Head, OpenBlock, Parser};
 use crate::script::{CommandInput, LoopTest, ShellWord};
 use kraftlint_reading::text::Text;
@@ -41,12 +46,14 @@ impl Parser<'_, '_, '_> {
             "do" => self.read_do(),
             "done" => self.read_done(),
             "function" => self.read_function_name(after_name),
+            // `time` does not change the command after it.
             "time" => self.offset += name.len(),
             _ => return false,
         }
         true
     }
 
+    /// Handles `{`, which opens the body of a function if its name came before, or else a group.
     fn open_brace(&mut self) {
         self.begin_block();
         match self.pending_function.take() {
@@ -59,12 +66,14 @@ impl Parser<'_, '_, '_> {
         }
     }
 
+    /// Handles `}`. Ends the block, and closes the innermost scope if it is a function or a group.
     fn close_brace(&mut self) {
         self.end_list();
         self.end_block();
         match self.state.innermost_scope() {
             Some(ShellScopeKind::Function) => self.end_function(),
             Some(ShellScopeKind::Group) => {
+                // `{ …; } | …` and `{ …; } &` run in a subshell.
                 if self.is_forked() {
                     self.state.mark_uncertain();
                 }
@@ -74,6 +83,7 @@ impl Parser<'_, '_, '_> {
         }
     }
 
+    /// Handles `[[`, which becomes the first word of a test. Discards the result of any earlier `=~`.
     fn open_double_bracket(&mut self) {
         let span = self.span(self.offset - "[[".len(), self.offset);
         self.words.push(ShellWord { text: Text::decoded("[[", span), span, has_random_uuid: false });
@@ -81,6 +91,7 @@ impl Parser<'_, '_, '_> {
         self.repetition.has_matched = None;
     }
 
+    /// Reads `if`. The test is part of the scope of the first branch.
     fn read_if(&mut self) {
         self.offset += "if".len();
         self.begin_block();
@@ -89,6 +100,7 @@ impl Parser<'_, '_, '_> {
         self.begin_conditional();
     }
 
+    /// Reads `then`, which ends the test and decides whether the branch runs.
     fn read_then(&mut self) {
         self.end_list();
         self.offset += "then".len();
@@ -102,7 +114,7 @@ impl Parser<'_, '_, '_> {
         }
     }
 
-    /// Reads `elif` or `else`.
+    /// Reads `elif` or `else`, and replaces the scope of the previous branch with a new one.
     fn read_else(&mut self, keyword: &str) {
         self.end_list();
         if self.state.innermost_scope() == Some(ShellScopeKind::Branch) {
@@ -117,6 +129,7 @@ impl Parser<'_, '_, '_> {
         }
     }
 
+    /// Reads `case`, and opens the scope of its first branch. The words up to `in` are not a command.
     fn read_case(&mut self) {
         self.offset += "case".len();
         self.begin_block();
@@ -136,10 +149,17 @@ impl Parser<'_, '_, '_> {
         self.expects_pattern = false;
         let word = trimmed.split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or("");
         if word == "esac" {
+            // The last `;;` has opened a scope for a branch that does not exist. An empty scope makes nothing uncertain.
             return self.state.set_scope_runs(Some(true));
         }
         self.eat("(");
         let start = self.offset;
+        self.skip_case_pattern();
+        self.end_pattern(self.source.as_str().get(start..self.offset).unwrap_or_default());
+    }
+
+    /// Moves past the next `)` that is neither quoted nor escaped.
+    fn skip_case_pattern(&mut self) {
         let mut quote = None;
         while let Some(c) = self.peek() {
             self.offset += c.len_utf8();
@@ -151,13 +171,13 @@ impl Parser<'_, '_, '_> {
                 _ => {}
             }
         }
-        self.end_pattern(self.source.as_str().get(start..self.offset).unwrap_or_default());
     }
 
-    /// Reads `fi` or `esac`, and closes the innermost scope if it is of the matching `kind`.
+    /// Reads `fi` or `esac` and ends the block. Also ends the conditional if the innermost scope is of the matching `kind`.
     fn read_conditional_end(&mut self, keyword: &str, kind: ShellScopeKind) {
         self.end_list();
         if self.state.innermost_scope() == Some(kind) {
+            // `fi | tee log` and `esac &` run in a subshell.
             if self.is_compound_forked() {
                 self.state.mark_uncertain();
             }
@@ -167,7 +187,7 @@ impl Parser<'_, '_, '_> {
         self.end_block();
     }
 
-    /// Reads `while` or `until`.
+    /// Reads `while` or `until`, and begins the loop's condition. For `env | while read …`, also looks up the lines that it reads.
     fn read_while(&mut self, keyword: &str) {
         let is_while = keyword == "while";
         self.repetition.in_condition = true;
@@ -180,7 +200,7 @@ impl Parser<'_, '_, '_> {
         self.state.open_scope(ShellScopeKind::Loop);
     }
 
-    /// Reads `for` or `select`.
+    /// Reads `for` or `select`, and records whether it follows a pipe. The words before `do` are not a command.
     fn read_for(&mut self, keyword: &str) {
         self.repetition.is_piped = matches!(self.redirections.input, Some(CommandInput::Pipe));
         self.offset += keyword.len();
@@ -189,6 +209,7 @@ impl Parser<'_, '_, '_> {
         self.head = Some(Head::For);
     }
 
+    /// Reads `do`, which ends the condition of a loop and begins its body.
     fn read_do(&mut self) {
         self.end_list();
         self.offset += "do".len();
@@ -196,6 +217,7 @@ impl Parser<'_, '_, '_> {
         self.begin_loop_body();
     }
 
+    /// Goes back to the start of the loop if it has another round. Otherwise reads `done`, and ends the loop's scope and block.
     fn read_done(&mut self) {
         self.end_list();
         if self.repeat_loop() {
@@ -209,7 +231,7 @@ impl Parser<'_, '_, '_> {
         self.end_block();
     }
 
-    /// Reads `function NAME` or `function NAME()`.
+    /// Reads `function NAME` or `function NAME()`, and records the name for the body that follows.
     fn read_function_name(&mut self, after_keyword: &str) {
         let text = after_keyword.trim_start_matches([' ', '\t']);
         let length = text.find(|c: char| c.is_whitespace() || matches!(c, '(' | '{')).unwrap_or(text.len());
@@ -248,6 +270,7 @@ impl Parser<'_, '_, '_> {
         let length = arithmetic_length(self.rest());
         self.forget_assigned_in(self.source.range(self.offset..self.offset + length));
         self.offset += length;
+        // `((…))` is the whole head of `for ((i = 0; i < 3; i++))`.
         self.head = None;
         self.last_command = Some(FinishedCommand { index: None, expected: ExpectedStatus::Decides });
         self.state.status = None;
@@ -272,12 +295,16 @@ impl Parser<'_, '_, '_> {
         let span = self.span(self.offset.saturating_sub(1), self.offset);
         let command = CompoundCommand { span, function: self.pending_function.clone() };
         self.blocks.push(OpenBlock { command, first_command: self.state.script.commands.len() });
+        // The `!` in `! { a; b; }` does not apply to `a`.
         self.is_negated = false;
     }
 
-    /// Ends the innermost compound command. Only the first pass records its span, because that pass reads each block once.
+    /// Ends the innermost compound command, whose status is unknown, and lets the redirections after it apply to its commands.
+    ///
+    /// Only the first pass records its span, because that pass reads each block once.
     pub(super) fn end_block(&mut self) {
         let Some(OpenBlock { command: mut block, first_command }) = self.blocks.pop() else { return };
+        // Defining a function runs nothing, so there are no commands to redirect.
         self.redirections.group = block.function.is_none().then_some(first_command);
         if !self.state.is_unreachable() {
             self.state.status = None;

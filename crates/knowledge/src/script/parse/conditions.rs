@@ -35,6 +35,7 @@ impl Parser<'_, '_, '_> {
             ("[", [inside @ .., last]) if last.text.as_str() == "]" => {
                 self.evaluate_test(inside, TestSyntax::Posix)
             }
+            // dash has no `[[`.
             ("[[", _) if self.state.may_be_dash => None,
             ("[[", [inside @ .., _]) => {
                 self.repetition.has_matched.or_else(|| self.evaluate_joined_tests(inside))
@@ -74,6 +75,7 @@ impl Parser<'_, '_, '_> {
                 self.evaluate_test(words.get(1..)?, syntax).map(|holds| !holds)
             }
             _ if texts.iter().any(|text| text.has_hole()) => None,
+            // The `[` of dash has no `==`.
             [_, "==", _] if self.state.may_be_dash => None,
             [] => Some(false),
             [text] | ["-n", text] => Some(!text.is_empty()),
@@ -81,7 +83,7 @@ impl Parser<'_, '_, '_> {
             // A file that is not known may still exist in the image.
             ["-e" | "-f" | "-r", file] => self.state.has_file(file).then_some(true),
             [left, sign @ ("=" | "==" | "!="), right] if right.contains(['*', '?', '[']) => {
-                // Quotes would make plain text of the pattern.
+                // Quotes would make plain text of the pattern. They make the word's span longer than its text.
                 let last = words.last()?;
                 let is_unquoted = last.span == last.text.span() && last.span.range().len() == right.len();
                 if syntax == TestSyntax::Posix || !is_unquoted || right.len() >= MAX_PATTERN_LENGTH {

@@ -39,31 +39,38 @@ impl ShellState<'_> {
         }
         self.forget_after_unread_code(&command);
 
+        self.add_wrapped_commands(&mut command, is_uncertain, depth);
+        if self.files.is_some() {
+            self.record_file_effects(&mut command);
+        }
+        self.read_appended_commands(&command, depth);
+        // The command goes before those that it has started.
+        self.script.commands.insert(index.min(self.script.commands.len()), command);
+    }
+
+    /// Adds the commands that a wrapper such as `sudo` or `bash -c` starts, and records in `command` which words they are.
+    /// For any other command, records what it prints.
+    fn add_wrapped_commands(&mut self, command: &mut Command, is_uncertain: bool, depth: u32) {
         let inner = wrapped_command(&command.words);
         command.only_starts_commands = !matches!(inner, WrappedCommand::Nothing);
         command.started_words = inner.range_in(&command.words);
         match inner {
-            WrappedCommand::Nothing => command.printed = self.output_of(&command).map(Box::new),
-            WrappedCommand::Script { text, host } => self.read_inline_script(&command, &text, host, depth),
+            WrappedCommand::Nothing => command.printed = self.output_of(command).map(Box::new),
+            WrappedCommand::Script { text, host } => self.read_inline_script(command, &text, host, depth),
             WrappedCommand::Words { words, host } => {
-                let count = self.hosts.len();
+                let host_count = self.hosts.len();
                 // In `sudo echo … > FILE`, the redirection applies to the inner command.
                 let writes = if host.is_none() { std::mem::take(&mut command.writes) } else { Vec::new() };
-                let Command { appends, output, loop_test, .. } = command;
+                let Command { appends, output, loop_test, .. } = *command;
                 self.hosts.extend(host);
                 self.add_command(
                     SimpleCommand { words, writes, appends, output, loop_test, ..SimpleCommand::default() },
                     is_uncertain,
                     depth + 1,
                 );
-                self.hosts.truncate(count);
+                self.hosts.truncate(host_count);
             }
         }
-        if self.files.is_some() {
-            self.record_file_effects(&mut command);
-        }
-        self.read_appended_commands(&command, depth);
-        self.script.commands.insert(index.min(self.script.commands.len()), command);
     }
 
     /// Applies what a command does to its own shell, and returns it with its context. Returns `None` if it is empty or does not run.
@@ -89,7 +96,7 @@ impl ShellState<'_> {
                     self.enter_folder(&words, is_uncertain);
                 }
             }
-            "set" => self.read_set(&words),
+            "set" => self.apply_set_options(&words),
             _ => {}
         }
 

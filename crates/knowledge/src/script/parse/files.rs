@@ -1,8 +1,8 @@
-//! Follows the scripts that commands call or source, if the files of the container are known.
+//! Follows the scripts that commands call or source, and tracks the working directory, if the files of the container are known.
 
 use super::Parser;
-use super::shells::{NewShell, is_for_sh};
-use super::state::{ShellScopeKind, ShellState, has_strict_shebang};
+use super::shells::{NewShell, has_strict_shebang, is_for_sh};
+use super::state::{ShellScopeKind, ShellState};
 use crate::script::wrapper::{is_shell, program, without_wrappers};
 use crate::script::{
     Command, OwnProgram, ScriptLaunch, ShellWord, Unread, called_script, programs, starts_server,
@@ -69,6 +69,7 @@ impl ShellState<'_> {
             .any(|source| files.may_have_file(&source))
     }
 
+    /// Returns the limit that prevents following another script, if one is reached.
     fn reached_limit(&self) -> Option<BudgetLimit> {
         if self.open_files >= MAX_SCRIPT_DEPTH {
             return Some(TOO_DEEP);
@@ -76,7 +77,9 @@ impl ShellState<'_> {
         (self.script.commands.len() >= MAX_COMMANDS).then_some(TOO_MANY_COMMANDS)
     }
 
-    /// Returns the user's script that a command runs, or why it cannot be followed. Returns `None` for any other program.
+    /// Returns the user's script that a command runs, or why it cannot be followed.
+    ///
+    /// Returns `None` for any other program, for a command on another host, and for a script that an earlier command may have changed.
     pub(super) fn find_script(&mut self, command: &Command) -> Option<Result<CalledScript, Unread>> {
         if self.files.is_none() || !self.hosts.is_empty() {
             return None;
@@ -105,6 +108,7 @@ impl ShellState<'_> {
 
         let name = if written.contains('/') { word.clone() } else { Text::decoded(path, word.span()) };
         let texts = words.iter().map(|word| &word.text);
+        // The arguments are the words after the one that names the script.
         let arguments = texts.skip_while(|text| !std::ptr::eq(*text, word)).skip(1).cloned().collect();
         Some(Ok(CalledScript { text, launch, name, arguments }))
     }
@@ -120,6 +124,7 @@ impl ShellState<'_> {
             .flat_map(|part| if part.has_hole() { DOCKER_DEFAULT_PATH } else { part }.split(':'));
         let mut paths = Vec::from_iter(folders.map(|folder| self.path_of(&path::join(folder, name))));
         match launch {
+            // `bash x.sh` tries the working directory first, and `source x.sh` tries it last.
             ScriptLaunch::ByShell => paths.insert(0, self.path_of(name)),
             ScriptLaunch::Sourced => paths.push(self.path_of(name)),
             ScriptLaunch::Direct => paths.extend(by_name::has_sh_extension(name).then(|| name.to_owned())),
@@ -201,6 +206,7 @@ impl ShellState<'_> {
         self.script.commands.iter().skip(first).any(|command| self.starts_kafka(command))
     }
 
+    /// Returns `true` if the command starts a server, or is an uncommon program with the image's entrypoint among its words.
     fn starts_kafka(&self, command: &Command) -> bool {
         let is_entrypoint = |word| self.files.as_ref().is_some_and(|files| files.is_entrypoint(word));
         let may_run_entrypoint = !command.only_starts_commands && !programs::is_common(command.program());

@@ -1,4 +1,4 @@
-//! Defines and calls functions, if commands are repeated. Also handles `return`, `exit` and the other commands that leave a scope.
+//! Defines and calls functions if commands are repeated, and tracks the local variables and positional parameters of a call.
 
 use super::state::{
     LocalVariable, ShellAssignment, ShellFunction, ShellScopeKind, ShellState, SimpleCommand,
@@ -11,29 +11,6 @@ use std::rc::Rc;
 
 /// What a call costs in the work budget, besides the length of the function's body.
 const COST_PER_CALL: usize = 100;
-
-/// A builtin after which the shell does not continue with the next command.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Jump {
-    Break,
-    Continue,
-    Exec,
-    Exit,
-    Return,
-}
-
-impl Jump {
-    pub(super) fn parse(program: &str) -> Option<Jump> {
-        match program {
-            "break" => Some(Jump::Break),
-            "continue" => Some(Jump::Continue),
-            "exec" => Some(Jump::Exec),
-            "exit" => Some(Jump::Exit),
-            "return" => Some(Jump::Return),
-            _ => None,
-        }
-    }
-}
 
 /// A function whose `}` has not been reached.
 pub(super) struct OpenFunction {
@@ -92,7 +69,9 @@ impl ShellState<'_> {
         locals.push(LocalVariable { name: name.to_owned(), shadowed, was_ever_set });
     }
 
-    /// Applies `shift 2` or `set -- a b` to the positional parameters.
+    /// Applies `shift 2` or `set -- a b` to the positional parameters, and records an assignment to `@`.
+    ///
+    /// The parameters become unknown unless commands are repeated and the change certainly runs in the current call.
     pub(super) fn change_arguments(&mut self, words: &[ShellWord]) {
         let texts = Vec::from_iter(words.iter().map(|word| word.text.as_str()));
         let shifted_by = |count: usize| Some(self.arguments.as_ref()?.get(count..)?.to_vec());
@@ -100,6 +79,7 @@ impl ShellState<'_> {
             ["shift"] => shifted_by(1),
             ["shift", count] => count.parse().ok().and_then(shifted_by),
             ["set", "--", ..] => Some(words.iter().skip(2).map(|word| word.text.clone()).collect()),
+            // `set a b` and `set -e -- a b` change the parameters too, but are not evaluated.
             ["set", first, ..] if texts.contains(&"--") || !first.starts_with(['-', '+']) => None,
             _ => return,
         };
@@ -142,7 +122,8 @@ impl Parser<'_, '_, '_> {
         // After a conditional redefinition, it is unknown which body applies.
         let is_certain = !self.state.is_conditional();
         let defined = Rc::make_mut(&mut self.state.defined_functions);
-        if defined.remove(&name).is_none() || is_certain {
+        let is_redefinition = defined.remove(&name).is_some();
+        if !is_redefinition || is_certain {
             defined.insert(name, Rc::new(function));
         }
     }
@@ -154,7 +135,10 @@ impl Parser<'_, '_, '_> {
             return false;
         };
         let work = COST_PER_CALL + function.body.as_str().len();
-        if self.depth >= MAX_DEPTH - 2 || !self.here_documents.is_empty() || !self.state.charge_budget(work) {
+        let is_too_deep = self.depth >= MAX_DEPTH - 2;
+        // In `f <<EOF`, the input of the call has not been read yet.
+        let awaits_document = !self.here_documents.is_empty();
+        if is_too_deep || awaits_document || !self.state.charge_budget(work) {
             return false;
         }
 
@@ -176,52 +160,5 @@ impl Parser<'_, '_, '_> {
         self.state.redirect(Some(first), command.writes.clone(), command.appends, command.output, name.span);
         self.last_command = None;
         true
-    }
-
-    /// Applies `return`, `continue`, `break`, `exit` or `exec`, after which the rest of some scopes does not run, or may not.
-    pub(super) fn leave_scopes(&mut self, jump: Jump, argument: Option<&str>) {
-        // An `exit` with another status reports a failure, which is assumed not to happen.
-        let ends_script = matches!((jump, argument), (Jump::Exit, None | Some("0")) | (Jump::Exec, Some(_)));
-        if ends_script && self.state.open_files > 0 && !self.state.is_in_subshell() {
-            return self.state.exit();
-        }
-        let Some(outermost) = self.outermost_left_scope(jump, argument) else { return };
-
-        // The number in `break 2` is not evaluated.
-        let ends_round = matches!(jump, Jump::Continue | Jump::Break);
-        let is_certain = self.state.is_certain_in(outermost) && !(ends_round && argument.is_some());
-        for scope in self.state.scopes.iter_mut().skip(outermost) {
-            scope.is_unreachable = is_certain;
-            scope.may_be_skipped = !is_certain;
-        }
-        if !is_certain {
-            if ends_round {
-                self.may_end_rounds(outermost);
-            }
-            return;
-        }
-        if jump == Jump::Return {
-            self.state.status = argument.and_then(|status| Some(status.parse::<u8>().ok()? == 0));
-        }
-        if jump != Jump::Continue {
-            self.end_rounds(outermost);
-        }
-    }
-
-    /// Returns the index of the outermost scope that `return`, `continue`, `break` or `exit` may leave.
-    fn outermost_left_scope(&self, jump: Jump, argument: Option<&str>) -> Option<usize> {
-        let mut kinds = self.state.scopes.iter().map(|scope| scope.kind);
-        let is_loop = |kind| matches!(kind, ShellScopeKind::Round | ShellScopeKind::Loop);
-        match (jump, argument) {
-            (Jump::Return, _) => {
-                kinds.rposition(|kind| matches!(kind, ShellScopeKind::Call | ShellScopeKind::Function))
-            }
-            (Jump::Continue | Jump::Break, Some(_)) => kinds.position(is_loop),
-            (Jump::Continue | Jump::Break, None) => kinds.rposition(is_loop),
-            (Jump::Exit, _) if self.state.is_in_subshell() => {
-                kinds.rposition(|kind| kind == ShellScopeKind::Subshell)
-            }
-            _ => None,
-        }
     }
 }

@@ -45,6 +45,7 @@ struct LeftSide {
     tail: Option<PreviousTail>,
 }
 
+/// What the next scope of a list takes over from the `Tail` before it.
 #[derive(Clone, Copy)]
 struct PreviousTail {
     branch_number: u32,
@@ -63,6 +64,7 @@ impl Parser<'_, '_, '_> {
                 ExpectedStatus::Decides
             }
             Some(name) if programs::is_expected_to_succeed(name) && !is_silenced => ExpectedStatus::Succeeds,
+            // Assignments succeed unless a substitution in them fails.
             None if self.assignments.iter().all(|assignment| assignment.value.text.known_str().is_some()) => {
                 ExpectedStatus::Succeeds
             }
@@ -70,7 +72,8 @@ impl Parser<'_, '_, '_> {
         }
     }
 
-    /// Opens the scope for what follows `&&` or `||`, unless that certainly runs.
+    /// Handles `&&` or `||`: records whether a failure of the last command stops the list, closes the scopes that end here,
+    /// and opens the scope for what follows, unless that certainly runs.
     pub(super) fn continue_list(&mut self, operator: AndOr) {
         let is_and = operator == AndOr::And;
         // `$RESET && …` and `some_function && …` are deliberate choices. A followed call leaves no last command.
@@ -79,9 +82,11 @@ impl Parser<'_, '_, '_> {
         let left = self.take_left_side();
         self.repetition.was_and = is_and;
         if let Some(command) = left.last_index.and_then(|index| self.state.script.commands.get_mut(index)) {
+            // Even under `set -e`, the script continues after a failure before `||`.
             command.stops_on_failure = is_and;
         }
 
+        // The right side of `||` runs if any earlier part of the list fails, so it is outside all of the list's scopes.
         if !is_and {
             self.end_list();
         } else if left.tail.is_some() {
@@ -160,7 +165,7 @@ impl Parser<'_, '_, '_> {
         matches!(words, Some([only]) if only.text.slice().is_all_hole())
     }
 
-    /// Closes the scopes that `&&` and `||` have opened.
+    /// Ends a list: forgets its last command and its `!`, and closes the scopes that `&&` and `||` have opened.
     pub(super) fn end_list(&mut self) {
         self.last_command = None;
         self.is_negated = false;

@@ -45,6 +45,7 @@ struct Lister<'c> {
 }
 
 impl Lister<'_> {
+    /// Recognizes `env`, `printenv` and `compgen` for variables. Returns `None` if a word is unknown or the command has assignments.
     fn parse(command: &Command) -> Option<Lister<'_>> {
         let words: Vec<&str> =
             command.words.iter().map(|word| word.text.known_str()).collect::<Option<_>>()?;
@@ -98,7 +99,12 @@ impl Parser<'_, '_, '_> {
                 is_piped: true,
             });
         }
+        self.read_input_after_done()
+    }
 
+    /// Reads the `< <(env)` that the first pass has found after this loop's `done`, and arranges for it to be skipped there.
+    /// Returns `None`, and adds no commands, unless its lines are known.
+    fn read_input_after_done(&mut self) -> Option<LoopInput> {
         let start = self.span(self.offset.saturating_sub(1), self.offset);
         let input = self.state.loop_inputs.get(&start).filter(|_| self.depth < MAX_DEPTH)?.clone();
         let first = self.state.script.commands.len();
@@ -135,7 +141,7 @@ impl ShellState<'_> {
             return None;
         }
 
-        let (certain, possible) = self.lines_of(&lister, source.span);
+        let (certain, possible) = self.certain_and_possible_lines(&lister, source.span);
         let size: usize = certain.iter().map(|line| line.as_str().len()).sum();
         let work = first + pipeline.len() * (COST_PER_PATTERN + size);
         let lines = apply_filters(certain, filters).zip(apply_filters(possible, filters));
@@ -145,7 +151,7 @@ impl ShellState<'_> {
     }
 
     /// Returns the lines that `lister` certainly prints, and the lines of variables that it may or may not print.
-    fn lines_of(&self, lister: &Lister<'_>, place: Span) -> (Vec<Text>, Vec<Text>) {
+    fn certain_and_possible_lines(&self, lister: &Lister<'_>, place: Span) -> (Vec<Text>, Vec<Text>) {
         let is_listed = |name: &&String| {
             is_variable_name(name)
                 && name.starts_with(lister.prefix)
@@ -157,6 +163,7 @@ impl ShellState<'_> {
         for name in distinct(self.names_ever_set.iter().filter(is_listed)) {
             let variable = self.variable(name);
             let is_shown = !lister.only_exported || variable.is_some_and(|variable| variable.exported);
+            // A variable that was never exported certainly is not printed.
             if !is_shown && !self.exports_all && !ever_exported.contains(name.as_str()) {
                 continue;
             }

@@ -1,5 +1,6 @@
-//! Tells messages from data. `echo` only shows a message if no file, pipe or variable takes its output, or
-//! that of a block or function around it.
+//! Records for each command which function it is in, and whether it only shows a message.
+//!
+//! `echo` only shows a message if no file, pipe or variable takes its output, or that of a block or function around it.
 
 use crate::script::{Command, Output, Script};
 use kraftlint_reading::hash::{HashMap, HashSet};
@@ -22,7 +23,7 @@ pub(super) struct CompoundCommand {
 pub(super) struct OutermostBlocks(Vec<CompoundCommand>);
 
 impl OutermostBlocks {
-    /// Adds a block that has just ended.
+    /// Adds a block that has just ended, and drops the blocks inside it.
     pub(super) fn add(&mut self, block: CompoundCommand) {
         while self.0.pop_if(|inner| block.span.contains(inner.span)).is_some() {}
         self.0.push(block);
@@ -108,15 +109,7 @@ impl OutputBlocks {
             }
         }
 
-        // What a function prints is data if any caller takes it.
-        while let Some(function) = captured.pop() {
-            for index in bodies.remove(function).unwrap_or_default() {
-                if let Some((command, is_shown)) = commands.get(index).zip(shown.get_mut(index)) {
-                    *is_shown = false;
-                    captured.push(command.program());
-                }
-            }
-        }
+        hide_captured_functions(commands, captured, bodies, &mut shown);
         shown
     }
 
@@ -136,6 +129,24 @@ impl OutputBlocks {
             }
         }
         loggers
+    }
+}
+
+/// Clears `shown` for the commands of each `captured` function, and of the functions that it calls. `bodies` has the indices
+/// of each function's commands. What a function prints is data if any caller takes it.
+fn hide_captured_functions<'c>(
+    commands: &'c [Command],
+    mut captured: Vec<&'c str>,
+    mut bodies: HashMap<&str, Vec<usize>>,
+    shown: &mut [bool],
+) {
+    while let Some(function) = captured.pop() {
+        for index in bodies.remove(function).unwrap_or_default() {
+            if let Some((command, is_shown)) = commands.get(index).zip(shown.get_mut(index)) {
+                *is_shown = false;
+                captured.push(command.program());
+            }
+        }
     }
 }
 

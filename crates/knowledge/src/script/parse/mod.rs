@@ -13,9 +13,12 @@ mod commands;
 mod compound;
 mod conditions;
 mod execute;
+mod expansion;
 mod files;
 mod function_effects;
 mod functions;
+mod here_documents;
+mod jumps;
 mod list;
 mod loop_input;
 mod messages;
@@ -23,6 +26,7 @@ mod numbers;
 mod output;
 mod parameters;
 mod parts;
+mod passes;
 mod read_fields;
 pub(super) mod recipes;
 mod redirection;
@@ -32,16 +36,20 @@ mod shells;
 mod state;
 mod variables;
 mod word;
+mod word_splitting;
 
 use super::{LoopTest, Script, ScriptFiles, ShellOptions, ShellWord};
+use here_documents::PendingHereDocument;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::{Slice, Text};
 use list::FinishedCommand;
 use messages::CompoundCommand;
-use redirection::{PendingHereDocument, Redirections};
+use passes::run_passes;
+use redirection::Redirections;
 use repeat::PendingRepeats;
-use state::{ShellAssignment, ShellScopeKind, ShellState, SimpleCommand, has_strict_shebang, run_passes};
+use shells::has_strict_shebang;
+use state::{ShellAssignment, ShellScopeKind, ShellState, SimpleCommand};
 use word::Quoting;
 
 /// The maximum nesting of scripts in scripts (`$(…)`, `bash -c`, `ssh`). Anything deeper is skipped.
@@ -56,7 +64,7 @@ pub(super) fn run(text: Slice<'_>, shell: ShellOptions<'_>) -> Script {
     .script
 }
 
-/// Like [`run`], but an unknown variable is treated as not set in `${NAME:-default}`.
+/// Like [`run`], but an unknown variable is treated as not set in `${NAME:-default}`, and a `-e` in the shebang is ignored.
 pub(super) fn run_with_defaults(text: Slice<'_>, shell: ShellOptions<'_>) -> Script {
     run_passes(shell, None, |state| {
         state.takes_defaults = true;
@@ -156,6 +164,7 @@ struct TestOperator {
 struct OpenBlock {
     /// So far, the span only covers the last character of the opening token.
     command: CompoundCommand,
+    /// The index of the first command inside the block.
     first_command: usize,
 }
 

@@ -1,4 +1,4 @@
-//! Numbers that the shell computes, if commands are repeated: `$((9090 + i))`, `{1..3}` and `$(seq 1 3)`.
+//! Handles arithmetic and ranges of numbers: the value of `$((9090 + i))`, the variables that `((i++))` changes, and `{1..3}`.
 
 use super::Parser;
 use super::state::{ShellAssignment, SimpleCommand};
@@ -44,7 +44,8 @@ impl Parser<'_, '_, '_> {
     /// Makes all variables in an expression unknown if it may assign one, as `((ID += 100))` and `$((i++))` do.
     pub(super) fn forget_assigned_in(&mut self, expression: Slice<'_>) {
         let text = expression.as_str();
-        if !["++", "--", "="].iter().any(|sign| text.replace("==", "").contains(sign)) {
+        let may_assign = ["++", "--", "="].iter().any(|sign| text.replace("==", "").contains(sign));
+        if !may_assign {
             return;
         }
         let (span, names) = (expression.span(), text.split(|c: char| !c.is_ascii_alphanumeric() && c != '_'));

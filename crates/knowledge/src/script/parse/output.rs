@@ -1,4 +1,4 @@
-//! What the commands in `$(…)` print, if commands are repeated: `$(hostname | cut -d- -f2)`, `$(dirname "$0")`.
+//! Reads the commands in `$(…)`, and computes what they print if commands are repeated: `$(hostname | cut -d- -f2)`, `$(dirname "$0")`.
 
 use super::state::{ShellScopeKind, ShellState};
 use super::word::WordBuilder;
@@ -44,6 +44,7 @@ impl Parser<'_, '_, '_> {
 
         // The text replaces the commands, unless they also do something else.
         let commands = &mut self.state.script.commands;
+        // `mktemp` also creates a file.
         let only_prints = |command: &Command| {
             command.printed.is_some() && command.writes.is_empty() && command.program() != "mktemp"
         };
@@ -74,6 +75,7 @@ impl Parser<'_, '_, '_> {
             return false;
         };
         let Some(part) = cut_range(command, value.as_str()) else { return false };
+        // An unknown part may contain the separator, which would shift the fields.
         if value.slice().range(0..part.end).has_hole() {
             return false;
         }
@@ -131,6 +133,7 @@ impl ShellState<'_> {
             }
             let printed = command.printed.as_ref()?;
             match printed.known_str() {
+                // A text that the command has computed points at the whole substitution.
                 Some(known) if printed.span() == command.span => text.push_decoded(known, place),
                 _ => text.push(printed.slice()),
             }
@@ -143,6 +146,7 @@ impl ShellState<'_> {
         if self.substitution_depth == 0 || !self.is_unrolling() {
             return None;
         }
+        // In `$(ssh host hostname)`, the command runs on another host.
         if self.substitution_hosts != self.hosts.len() || !self.is_certain_in(self.substitution_scope) {
             return None;
         }
@@ -175,6 +179,7 @@ impl ShellState<'_> {
         let mut line = match *command.iter().map(Text::known_str).collect::<Option<Vec<_>>>()? {
             ["hostname"] | ["cat", "/etc/hostname"] => variable("HOSTNAME")?,
             ["hostname", "-s"] => variable("HOSTNAME").filter(|name| !name.as_str().contains('.'))?,
+            // A variable whose name is an absolute path holds the content of that file.
             ["cat", file] if file.starts_with('/') => variable(file)?,
             ["printenv", name] => self.variable(name).filter(|found| found.exported)?.text.clone(),
             // Any name will do, as long as no other file has it.

@@ -16,6 +16,7 @@ enum ParameterValue {
 }
 
 impl Parser<'_, '_, '_> {
+    /// Looks up a variable, a positional parameter such as `1`, or their count `#`. `place` is the span for that count.
     fn value_of(&self, name: &str, place: Span) -> ParameterValue {
         let set = |text| ParameterValue::Set { text, is_random: false };
         match (self.state.variable(name), name.parse::<usize>(), self.state.arguments()) {
@@ -45,6 +46,7 @@ impl Parser<'_, '_, '_> {
                 let name = if is_argument { format!("${name}").into() } else { name.into() };
                 self.insert_value(start, &text, is_random, VariableReference { span, name }, builder);
             }
+            // A missing argument such as `$3` expands to nothing.
             ParameterValue::Unset if !is_variable_name(name) || self.can_treat_as_empty(name) => {}
             _ => builder.text.push_hole(span),
         }
@@ -84,6 +86,7 @@ impl Parser<'_, '_, '_> {
         builder: &mut WordBuilder,
     ) -> Option<()> {
         let (text, place) = (inside.as_str(), self.span(start, self.offset));
+        // The groups of `BASH_REMATCH` are stored with their subscripts, and `BASH_SOURCE[0]` without one.
         if matches!(text, "@" | "*" | "#") || text.starts_with("BASH_REMATCH") || text == "BASH_SOURCE[0]" {
             self.expand_parameter(start, &text.replace("SOURCE[0]", "SOURCE"), builder);
             return Some(());
@@ -106,6 +109,7 @@ impl Parser<'_, '_, '_> {
         if !is_indirect {
             return self.apply_operator(start, written, operation, builder);
         }
+        // In `${!name}`, the value of `name` is the name of the variable to expand.
         let ParameterValue::Set { text: name, .. } = self.value_of(written, place) else { return None };
         self.apply_operator(
             start,
@@ -140,6 +144,7 @@ impl Parser<'_, '_, '_> {
         let has_colon = written.starts_with(':');
         let operand = operation.range(usize::from(has_colon) + 1..written.len());
         let value = self.value_of(name, span);
+        // `${NAME:-x}` treats an empty value as missing, whereas `${NAME-x}` does not. `None` means that this is unknown.
         let has_value = match &value {
             ParameterValue::Set { text, .. } => Some(!has_colon || !text.as_str().is_empty()),
             ParameterValue::Unset => Some(false),
@@ -188,6 +193,7 @@ impl Parser<'_, '_, '_> {
     ) -> Option<()> {
         let (first, span) = (self.state.script.commands.len(), self.span(start, self.offset));
         let text = self.expand_default(operand).unwrap_or_else(|| Text::hole(span));
+        // The id of `random-uuid` only reaches the value unchanged if no pipe follows.
         let is_random = self.state.generates_cluster_id(first) && !operand.as_str().contains('|');
         if sign == '=' {
             self.state.assign(name, NewValue { text: &text, is_random, exported: false });
@@ -204,7 +210,7 @@ impl Parser<'_, '_, '_> {
         Some(())
     }
 
-    /// Expands the `text` in `${NAME:-text}`.
+    /// Expands the `text` in `${NAME:-text}`. Returns `None` if it is nested too deeply, or has inner quotes, escapes or `~` outside `$(…)`.
     fn expand_default(&mut self, written: Slice<'_>) -> Option<Text> {
         let text = written.as_str();
         let is_quoted = text.len() > 1 && text.starts_with('"') && text.ends_with('"');

@@ -23,6 +23,7 @@ impl Parser<'_, '_, '_> {
         }
         let (text, written) = (value.known_str()?, operation.as_str());
         let has_command = written.contains('`') || written.contains("$(");
+        // The offsets below count bytes, so the value must be ASCII.
         if !text.is_ascii() || has_command || self.depth >= MAX_DEPTH {
             return None;
         }
@@ -73,8 +74,9 @@ impl Parser<'_, '_, '_> {
 
     /// Applies the `PATTERN/REPLACEMENT` in `operand` to the first match in `text`, or to all matches if `is_global`.
     fn replace_pattern(&mut self, text: &str, operand: Slice<'_>, is_global: bool) -> Option<String> {
-        if text.is_empty() || text.len() > MAX_PATTERN_LENGTH || operand.as_str().starts_with(['#', '%', '/'])
-        {
+        // `${NAME/#a/b}` and `${NAME/%a/b}` anchor the pattern. Neither they nor a pattern that begins with `/` are evaluated.
+        let has_unsupported_start = operand.as_str().starts_with(['#', '%', '/']);
+        if text.is_empty() || text.len() > MAX_PATTERN_LENGTH || has_unsupported_start {
             return None;
         }
         let (pattern, replacement) = operand.split_once(b'/').unwrap_or((operand, operand.range(0..0)));
@@ -113,7 +115,9 @@ impl Parser<'_, '_, '_> {
             }
             result += expanded.known_str()?;
         }
-        if is_quoted || result.len() > MAX_PATTERN_LENGTH || result.contains(['\'', '\\', '&', '~']) {
+        let has_unclosed_quote = is_quoted;
+        if has_unclosed_quote || result.len() > MAX_PATTERN_LENGTH || result.contains(['\'', '\\', '&', '~'])
+        {
             return None;
         }
         Some(result)
@@ -140,11 +144,8 @@ impl Parser<'_, '_, '_> {
         let length = rest.bytes().take(MAX_PATTERN_LENGTH).position(|byte| byte == b' ')?;
         let (written, after) = rest.split_at_checked(length)?;
         let is_literal = !written.trim_end_matches('$').contains(['$', '`', '"', '\'', '\\']);
-        if !self.operators.is_empty()
-            || !is_literal
-            || !after.starts_with(" ]]")
-            || !self.state.charge_budget(COST_PER_PATTERN)
-        {
+        let is_only_test = self.operators.is_empty() && after.starts_with(" ]]");
+        if !is_only_test || !is_literal || !self.state.charge_budget(COST_PER_PATTERN) {
             return None;
         }
 

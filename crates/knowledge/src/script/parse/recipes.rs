@@ -1,7 +1,8 @@
 //! Parses the recipes of a makefile: many short scripts, each in a shell of its own, as one list of commands.
 
 use super::Parser;
-use super::state::{ShellScopeKind, ShellState, run_passes};
+use super::passes::run_passes;
+use super::state::{ShellScopeKind, ShellState};
 use crate::script::{Script, ShellOptions};
 use kraftlint_reading::text::Text;
 

@@ -1,21 +1,21 @@
-//! Where commands read from and write to: `>`, `<`, pipes and here-documents.
+//! Reads redirections such as `>`, `<` and `<<`, pipes and process substitutions, and applies them to commands and blocks.
 
 use super::Parser;
+use super::here_documents::PendingHereDocument;
 use super::messages::{CompoundCommand, goes_to_terminal_or_log};
 use super::state::{ShellState, SimpleCommand};
-use super::word::{Quoting, WordBuilder};
+use super::word::WordBuilder;
 use crate::script::{CommandInput, Output, ShellWord};
 use kraftlint_reading::source::Span;
-use kraftlint_reading::text::{Slice, Text};
+use kraftlint_reading::text::Text;
 use std::ops::Range;
-
-/// The context of an expansion in a here-document, where it never gives several words.
-const IN_DOCUMENT: Quoting = Quoting { is_argument: false, is_quoted: true };
 
 /// The redirections of the command that is being read.
 #[derive(Default)]
 pub(super) struct Redirections {
+    /// The targets of all output redirections.
     pub(super) writes: Vec<Text>,
+    /// Whether the standard output is redirected with `>>`.
     pub(super) appends: bool,
     pub(super) output: Output,
     /// Whether there is a `2>` or `&>`.
@@ -23,18 +23,6 @@ pub(super) struct Redirections {
     pub(super) input: Option<CommandInput>,
     /// If the redirections follow a compound command: the index of its first command.
     pub(super) group: Option<usize>,
-}
-
-/// A here-document whose `<<` has been read, but not its text.
-pub(super) struct PendingHereDocument {
-    /// The line that ends it.
-    delimiter: String,
-    /// Whether tabs at the start of a line are ignored, as with `<<-`.
-    strips_tabs: bool,
-    /// Whether the delimiter is quoted, so that the shell expands nothing.
-    is_quoted: bool,
-    /// The indices of the command that reads the document, and of the commands that it starts.
-    readers: Option<Range<usize>>,
 }
 
 impl Parser<'_, '_, '_> {
@@ -45,10 +33,8 @@ impl Parser<'_, '_, '_> {
             return self.read_process_substitution();
         }
         let before = self.source.as_str().get(..self.offset).unwrap_or("");
-        if self.state.is_unrolling()
-            && self.is_at_command_start()
-            && before.trim_end_matches([' ', '\t']).ends_with('\n')
-        {
+        let starts_line = || before.trim_end_matches([' ', '\t']).ends_with('\n');
+        if self.state.is_unrolling() && self.is_at_command_start() && starts_line() {
             // `> FILE` on its own empties the file.
             self.push_stand_in(":");
         }
@@ -56,6 +42,7 @@ impl Parser<'_, '_, '_> {
         let after = rest.strip_prefix("<<-").unwrap_or(rest.trim_start_matches(['<', '>', '&', '|']));
         let operator = rest.strip_suffix(after).unwrap_or("");
         self.offset += rest.len() - after.trim_start_matches([' ', '\t']).len();
+        // No word follows the operator, as in `< <(env)`.
         if self.peek().is_none_or(|c| matches!(c, '\n' | ';' | '&' | '|' | '(' | ')' | '<' | '>' | '\r')) {
             return;
         }
@@ -181,110 +168,19 @@ impl Parser<'_, '_, '_> {
         }
     }
 
-    fn set_input(&mut self, readers: Range<usize>, input: &CommandInput) {
+    /// Gives `input` to each command with an index in `readers` that has no input yet.
+    pub(super) fn set_input(&mut self, readers: Range<usize>, input: &CommandInput) {
         for command in self.state.script.commands.get_mut(readers).unwrap_or_default() {
             command.input.get_or_insert_with(|| input.clone());
         }
-    }
-
-    /// Reads the here-documents that the last line has announced.
-    pub(super) fn read_here_documents(&mut self) {
-        for document in std::mem::take(&mut self.here_documents) {
-            if let Some(body) = self.skip_document(&document) {
-                self.add_document(document, body);
-            }
-        }
-    }
-
-    /// Moves past a here-document and its delimiter, and returns the range of its text. Returns `None` if the delimiter is missing.
-    fn skip_document(&mut self, document: &PendingHereDocument) -> Option<Range<usize>> {
-        let start = self.offset;
-        while !self.rest().is_empty() {
-            let line_start = self.offset;
-            let line = self.rest().split('\n').next().unwrap_or("");
-            self.offset = (self.offset + line.len() + 1).min(self.source.as_str().len());
-            let line = line.strip_suffix('\r').unwrap_or(line);
-            let line = if document.strips_tabs { line.trim_start_matches('\t') } else { line };
-            if line == document.delimiter {
-                return Some(start..line_start);
-            }
-        }
-        None
-    }
-
-    /// Passes a here-document to the commands that read it, and parses it if they run it as a script.
-    fn add_document(&mut self, document: PendingHereDocument, body: Range<usize>) {
-        let readers = document.readers.unwrap_or_default();
-        if self.state.is_unreachable() && readers.is_empty() {
-            return;
-        }
-        let written = self.source.range(body.clone());
-        let count = self.state.script.commands.len();
-        self.state.read_here_script(written, document.is_quoted, self.depth);
-        let is_script = self.state.script.commands.len() > count;
-        self.record_document_reader(readers.clone(), written, is_script);
-
-        if self.state.is_unrolling() || self.state.documents.is_some() {
-            let text = self.expand_document(written, document.strips_tabs, document.is_quoted);
-            if let Some(origin) = self.origin {
-                self.state.keep_document(origin + body.start, &text);
-            }
-            self.set_input(readers, &CommandInput::Text(text));
-        }
-    }
-
-    /// Records which command reads a here-document. If it is a script, its commands print to where their shell does.
-    fn record_document_reader(&mut self, readers: Range<usize>, written: Slice<'_>, is_script: bool) {
-        let state = &mut *self.state;
-        match state.script.commands.get_mut(readers).and_then(<[_]>::last_mut) {
-            None => state.script.items.push(written.to_text()),
-            Some(reader) if !is_script => reader.reads.push(written.to_text()),
-            Some(shell) if state.is_first_pass && !goes_to_terminal_or_log(shell.output, &shell.writes) => {
-                state.blocks.redirected.add(CompoundCommand { span: written.span(), function: None });
-            }
-            Some(_) => {}
-        }
-    }
-
-    /// Expands the variables and substitutions in a text, without splitting it into words or removing quotes.
-    pub(super) fn expand_text(&mut self, written: Slice<'_>) -> Text {
-        self.expand_document(written, false, false)
-    }
-
-    /// Returns the text of a here-document as its command receives it.
-    fn expand_document(&mut self, written: Slice<'_>, strips_tabs: bool, is_quoted: bool) -> Text {
-        let mut builder =
-            WordBuilder { text: Text::empty_at(written.span()), start: 0, is_random: false, is_quoted: true };
-        let mut inside = Parser::new(written, self.state, self.depth + 1);
-        let mut starts_line = true;
-        while let Some(c) = inside.peek() {
-            let (at, rest) = (inside.offset, inside.rest());
-            match c {
-                '\t' if strips_tabs && starts_line => {
-                    inside.offset += 1;
-                    continue;
-                }
-                '$' if !is_quoted => inside.read_dollar(&mut builder, IN_DOCUMENT),
-                '`' if !is_quoted => inside.read_backquote(&mut builder, IN_DOCUMENT),
-                '\\' if !is_quoted
-                    && rest.get(1..).is_some_and(|s| s.starts_with(['$', '`', '\\', '\n'])) =>
-                {
-                    inside.read_backslash(&mut builder);
-                }
-                _ => {
-                    inside.offset +=
-                        rest.find(['$', '`', '\\', '\n']).unwrap_or(rest.len()).max(c.len_utf8());
-                    inside.push_source(at, inside.offset, &mut builder);
-                }
-            }
-            starts_line = c == '\n';
-        }
-        builder.text
     }
 }
 
 impl ShellState<'_> {
     /// Redirects the output of a block, a function or a script, whose first command has the index `first`.
+    ///
+    /// Adds a stand-in command with the redirection, and makes the commands inside append to its file. Unless commands are repeated,
+    /// only pipes and writes to `.properties` files are recorded, and only the stand-in is added.
     pub(super) fn redirect(
         &mut self,
         first: Option<usize>,
@@ -310,6 +206,7 @@ impl ShellState<'_> {
                 command.appends = true;
                 command.writes.push(file.clone());
             }
+            // The command only prints a part of what the pipe carries, as in a substitution.
             command.substitutions += u32::from(output == Output::Pipe);
         }
 

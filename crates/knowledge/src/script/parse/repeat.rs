@@ -81,8 +81,10 @@ impl Parser<'_, '_, '_> {
         }
         let items: Vec<Text> =
             items.iter().flat_map(|word| numbers::expand_brace_range(&word.text)).collect();
-        if !items.iter().all(|item| item.known_str().is_some_and(|text| !text.contains(['*', '?', '[', '{'])))
-        {
+        // A pattern such as `*.properties` or `{a,b}` may expand to several items.
+        let is_literal =
+            |item: &Text| item.known_str().is_some_and(|text| !text.contains(['*', '?', '[', '{']));
+        if !items.iter().all(is_literal) {
             return;
         }
         let remaining = items.into_iter().rev().map(|item| vec![item]).collect();
@@ -95,6 +97,7 @@ impl Parser<'_, '_, '_> {
         });
     }
 
+    /// Starts the first round of a loop, unless it has none.
     fn begin_rounds(&mut self, round: UnrolledLoop) {
         if !round.remaining.is_empty() {
             self.repetition.rounds.push(round);
@@ -102,7 +105,9 @@ impl Parser<'_, '_, '_> {
         }
     }
 
-    /// Starts the next round of the innermost loop. Returns `false` if there is none.
+    /// Starts the next round of the innermost loop: replaces its scope, sets its variables and goes back to its start.
+    ///
+    /// Returns `false` if there is no further round, or if the budget is used up.
     fn next_round(&mut self) -> bool {
         let depth = self.state.scopes.len();
         let Some(round) = self.repetition.rounds.last_mut().filter(|round| round.depth == depth) else {
@@ -121,7 +126,8 @@ impl Parser<'_, '_, '_> {
         self.state.close_scope();
         self.state.open_scope(if values.is_empty() { ShellScopeKind::Loop } else { ShellScopeKind::Round });
         if let Some(scope) = self.state.scopes.last_mut() {
-            scope.runs = (!values.is_empty() && !round.is_forked) || scope.is_unreachable;
+            let keeps_variables = !values.is_empty() && !round.is_forked;
+            scope.runs = keeps_variables || scope.is_unreachable;
         }
         for (name, value) in round.names.iter().zip(&values) {
             self.state.set_text(name, value);
@@ -147,7 +153,7 @@ impl Parser<'_, '_, '_> {
     /// Begins the rounds of a `while read` whose lines are known.
     fn begin_listing(&mut self, listing: &LoopInput) {
         // Without -r, `read` removes backslashes.
-        if !self.only_reads() || listing.lines.iter().any(|line| line.as_str().contains('\\')) {
+        if !self.runs_for_every_line() || listing.lines.iter().any(|line| line.as_str().contains('\\')) {
             return;
         }
         let depth = self.state.scopes.len();
@@ -172,7 +178,7 @@ impl Parser<'_, '_, '_> {
     }
 
     /// Returns `true` if the condition of the loop is `read …` or `read … || [ -n "$line" ]`, so that the body runs for every line.
-    fn only_reads(&self) -> bool {
+    fn runs_for_every_line(&self) -> bool {
         let first = self.state.scopes.last().map_or(0, |scope| scope.first_command);
         let read = match self.state.script.commands.get(first..) {
             Some([read]) => read,
@@ -286,7 +292,8 @@ impl Parser<'_, '_, '_> {
         self.state.charge_budget(so_far.len());
         for round in self.repetition.rounds.iter_mut().filter(|round| round.depth > outermost) {
             // If the other rounds may write files, one more round without values stands for all of them.
-            round.remaining.truncate(usize::from(has_written || self.state.files.is_some()));
+            let needs_stand_in = has_written || self.state.files.is_some();
+            round.remaining.truncate(usize::from(needs_stand_in));
             round.remaining.iter_mut().for_each(Vec::clear);
             round.names.iter().for_each(|name| self.state.set_unknown(name));
         }

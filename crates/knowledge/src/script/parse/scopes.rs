@@ -10,6 +10,7 @@ use kraftlint_reading::text::Text;
 const MAX_BRANCH_SCOPES: usize = 32;
 
 impl ShellState<'_> {
+    /// Opens a scope inside the current one, and updates the depth counters. Deep nesting is charged to the work budget.
     pub(super) fn open_scope(&mut self, kind: ShellScopeKind) {
         self.loop_depth += u32::from(kind == ShellScopeKind::Loop);
         self.function_depth += u32::from(kind == ShellScopeKind::Function);
@@ -38,7 +39,9 @@ impl ShellState<'_> {
         });
     }
 
-    /// Closes the innermost scope, and forgets the variables that it set if it may not have run.
+    /// Closes the innermost scope. If it may not have run or was a subshell, the status and the variables that it set become unknown.
+    ///
+    /// A subshell that has changed its working directory gets a `)` command, and `PWD` is restored.
     pub(super) fn close_scope(&mut self) {
         let Some(scope) = self.scopes.pop() else { return };
         self.loop_depth -= u32::from(scope.kind == ShellScopeKind::Loop);
@@ -57,7 +60,9 @@ impl ShellState<'_> {
             return;
         }
         self.status = None;
-        if scope.may_be_skipped || scope.kind != ShellScopeKind::Chain {
+        // A `Chain` is assumed to have run, unless it was marked as uncertain.
+        let keeps_variables = scope.kind == ShellScopeKind::Chain && !scope.may_be_skipped;
+        if !keeps_variables {
             for name in self.assigned.drain(scope.first_assigned.min(self.assigned.len())..) {
                 self.variables.remove(&name);
                 if self.knows_all_names {
@@ -157,7 +162,7 @@ impl ShellState<'_> {
         }
     }
 
-    /// Handles `exit` or `exec` in a called script.
+    /// Handles `exit` or `exec` in a called script. If it certainly runs, the rest is unreachable. Otherwise, its position is recorded.
     pub(super) fn exit(&mut self) {
         if self.is_certain_in(0) {
             return self.scopes.iter_mut().for_each(|scope| scope.is_unreachable = true);

@@ -1,4 +1,6 @@
-//! Scripts that another shell runs: the text of `bash -c` or `ssh`, a here-document, or a file.
+//! Reads scripts that another shell runs, saving and restoring the state of the calling shell.
+//!
+//! These are the text of `bash -c` or `ssh`, a here-document, a file, or lines appended to the start scripts of an image.
 
 use super::state::{LocalVariable, ShellFunction, ShellScope, ShellScopeKind, ShellState, ShellVariable};
 use super::{MAX_DEPTH, Parser};
@@ -41,6 +43,7 @@ impl NewShell {
     pub(super) fn started_by(command: &Command) -> NewShell {
         let wrappers =
             command.words.iter().take(command.words.len() - without_wrappers(&command.words).len());
+        // After `env -i` or `env -u NAME`, no variable is assumed to be inherited.
         let clears_environment =
             wrappers.clone().any(|word| matches!(word.text.as_str(), "-i" | "-u" | "--unset"))
                 && wrappers.clone().any(|word| program(&word.text) == "env");
@@ -95,6 +98,11 @@ pub(super) fn is_for_sh(script: &str) -> bool {
     shebang.is_some_and(|line| line.split([' ', '/']).any(|word| word == "sh"))
 }
 
+/// Returns `true` for a shebang that enables `set -e`, such as `#!/bin/sh -e`.
+pub(super) fn has_strict_shebang(text: &str) -> bool {
+    text.lines().next().is_some_and(|first| first.starts_with("#!") && first.contains(" -e"))
+}
+
 /// Returns `true` for an option of a shell that enables `set -e`, as in `sh -ec …`.
 fn is_errexit(word: &str) -> bool {
     let letters = word.strip_prefix('-').unwrap_or_default();
@@ -115,6 +123,7 @@ impl ShellState<'_> {
         } else {
             NewShell::started_by(command)
         };
+        // `eval` has no arguments of its own.
         if self.files.is_some() && command.program() != "eval" {
             // The first word after the script is `$0`.
             let rest = command.words.iter().skip(command.started_words.end + 1);
@@ -124,6 +133,7 @@ impl ShellState<'_> {
         let (first, level) = (self.script.commands.len(), self.subshells.len());
         self.in_new_shell(text.slice(), shell, depth);
         for inside in self.script.commands.iter_mut().skip(first) {
+            // `eval` runs in the current shell, so its text is not a subshell.
             if command.program() == "eval" && level < inside.subshells.len() {
                 inside.subshells.remove(level);
             }
@@ -152,6 +162,7 @@ impl ShellState<'_> {
             self.end_file(first);
         }
         for inside in self.script.commands.iter_mut().skip(first) {
+            // The new shell began without scopes, so its commands do not know yet about the branches and loops around it.
             inside.is_conditional |= is_conditional && inside.hosts.is_empty();
             inside.is_repeated |= is_repeated;
             if is_conditional {
@@ -272,6 +283,7 @@ impl ShellState<'_> {
             Parser::new(word.text.slice(), self, depth + 1).read_list(ShellScopeKind::Subshell, None);
             self.appended_to_entrypoint
                 .extend(self.script.commands.iter().skip(first).map(|inside| inside.span));
+            // In `echo "… -t $(kafka-storage random-uuid)"`, the id was generated before the line was split into words.
             for inside in self.script.commands.iter_mut().skip(first).flat_map(|command| &mut command.words) {
                 inside.has_random_uuid |= word.has_random_uuid && inside.text.slice().has_hole();
             }

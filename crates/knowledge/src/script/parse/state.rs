@@ -1,9 +1,9 @@
-//! What is known at a position in a script, and the two passes that compute it.
+//! The parser's state at a position in a script: variables, functions, scopes, collected commands and the work budget.
 
 use super::function_effects::FunctionEffects;
 use super::messages::OutputBlocks;
 use crate::script::{
-    CommandInput, FolderCopy, LoopTest, Output, Script, ScriptBranch, ScriptFiles, ShellOptions, ShellWord,
+    CommandInput, FolderCopy, LoopTest, Output, Script, ScriptBranch, ScriptFiles, ShellWord,
 };
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::Span;
@@ -12,53 +12,10 @@ use std::cell::Cell;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// Roughly how many bytes may be read again, and variables copied, before the parser gives up repeating commands.
-const WORK_BUDGET: usize = 2_000_000;
-
 /// What copying one variable costs in the work budget.
 const COST_PER_VARIABLE: usize = 10;
 
-/// Runs `pass` twice and returns the final state. The first run only finds out which values are uncertain.
-///
-/// The second run is skipped if there are no variables, no repetition and no `files`. If repeating exceeds the budget,
-/// the script has no commands.
-pub(super) fn run_passes<'f>(
-    shell: ShellOptions<'_>,
-    files: Option<&'f mut dyn ScriptFiles>,
-    pass: impl Fn(&mut ShellState<'_>),
-) -> ShellState<'f> {
-    let run = |state: &mut ShellState<'_>| {
-        state.knows_all_names = shell.has_no_other_variables;
-        state.initial_names = shell.variables.iter().map(|(name, _)| name.clone()).collect();
-        for (name, value) in shell.variables {
-            state.export_text(name.as_str(), value);
-        }
-        pass(state);
-    };
-    let mut state = ShellState::first_pass();
-    run(&mut state);
-    if shell.unrolls || files.is_some() || !state.assignment_counts.is_empty() {
-        let second = ShellState {
-            files,
-            remaining_budget: if shell.unrolls { WORK_BUDGET } else { 0 },
-            ..ShellState::default()
-        };
-        let first = std::mem::replace(&mut state, second);
-        state.learn_from(first);
-        run(&mut state);
-    }
-    if shell.unrolls {
-        state.script.commands.retain(|command| state.remaining_budget > 0 && !command.is_skipped);
-    }
-    state.blocks.mark_commands(&mut state.script);
-    state
-}
-
-/// Returns `true` for a shebang that enables `set -e`, such as `#!/bin/sh -e`.
-pub(super) fn has_strict_shebang(text: &str) -> bool {
-    text.lines().next().is_some_and(|first| first.starts_with("#!") && first.contains(" -e"))
-}
-
+/// A function whose definition has been read.
 pub(super) struct ShellFunction {
     pub(super) body: Text,
     /// Where the body begins in the outermost script, if it is in there.
@@ -147,16 +104,87 @@ pub(super) struct ShellScope {
 /// The state while reading a script and those inside it.
 #[derive(Default)]
 pub(super) struct ShellState<'f> {
-    /// The files of the container, if the scripts in it are followed.
-    pub(super) files: Option<&'f mut dyn ScriptFiles>,
-    /// The numbers of the subshells that are open.
-    pub(super) subshells: Vec<u32>,
-    /// How many subshells have been opened.
-    pub(super) subshell_count: u32,
+    // Results
+    pub(super) script: Script,
+    /// The here-documents by offset, if [`super::documents`] asks for them. `None` marks one whose text varies.
+    pub(super) documents: Option<HashMap<usize, Option<Text>>>,
+
+    // Limits
+    /// What is left of the work budget, or 0 if commands are not repeated.
+    pub(super) remaining_budget: usize,
+    /// How many bytes expansions have inserted so far.
+    pub(super) expanded_bytes: usize,
+
+    // Variables and functions
+    pub(super) variables: HashMap<String, ShellVariable>,
+    /// The items of arrays.
+    pub(super) arrays: HashMap<String, Vec<Text>>,
+    /// The positional parameters of the current function or script, if they are known.
+    pub(super) arguments: Option<Vec<Text>>,
+    /// In a call: the variables that it has declared.
+    pub(super) locals: Option<Vec<LocalVariable>>,
+    /// The variables that the open scopes have set. They are forgotten at the end of one that may not have run.
+    pub(super) assigned: Vec<String>,
+    /// Variables that may not keep the text assigned to them, as after `declare -i`.
+    pub(super) opaque_variables: HashSet<String>,
+    /// The names of the variables with which the first shell began.
+    pub(super) initial_names: Vec<Text>,
+    /// Whether the environment is known to have no variables besides the initial ones and those in `names_ever_set`.
+    pub(super) knows_all_names: bool,
+    /// The names of the variables that were set while `knows_all_names` held, even if their values are unknown.
+    pub(super) names_ever_set: HashSet<String>,
+    /// Whether an unknown variable is treated as not set in `${NAME:-default}`.
+    pub(super) takes_defaults: bool,
+    /// Whether an arithmetic expression is being expanded.
+    pub(super) is_computing: bool,
+    pub(super) defined_functions: Rc<HashMap<String, Rc<ShellFunction>>>,
+    /// The variables that calls of functions may have changed.
+    pub(super) calls: FunctionEffects,
+
+    // Enclosing scopes
+    pub(super) scopes: Vec<ShellScope>,
     /// How many scopes have been opened.
     pub(super) scope_count: u32,
     /// The branches around the command that has started the current shell.
     pub(super) outer_branches: Vec<ScriptBranch>,
+    /// How many `Loop` scopes are open.
+    pub(super) loop_depth: u32,
+    /// How many function definitions are open.
+    pub(super) function_depth: u32,
+    /// How many shells are open.
+    pub(super) shell_depth: u32,
+    /// The numbers of the subshells that are open.
+    pub(super) subshells: Vec<u32>,
+    /// How many subshells have been opened.
+    pub(super) subshell_count: u32,
+    /// How many `$(…)` are open.
+    pub(super) substitution_depth: u32,
+    /// The index of the scope of the innermost `$(…)`.
+    pub(super) substitution_scope: usize,
+    /// The length of `hosts` where the innermost `$(…)` began.
+    pub(super) substitution_hosts: usize,
+
+    // The current shell
+    /// The hosts and containers that the current command runs in, from the outside in.
+    pub(super) hosts: Vec<Text>,
+    /// Whether the last command succeeded, if that is known.
+    pub(super) status: Option<bool>,
+    /// Whether `set -e` applies.
+    pub(super) ends_on_failure: bool,
+    /// Whether `set -a` applies.
+    pub(super) exports_all: bool,
+    /// Once `IFS` is set: the characters that may or may not end a word.
+    pub(super) separators: Vec<char>,
+    /// Whether the current shell may lack the features of bash.
+    pub(super) may_be_dash: bool,
+    /// How many `&` and `|` there were so far.
+    pub(super) forks: u32,
+    /// The index of the first command before which the current script may have exited.
+    pub(super) first_exit: Option<usize>,
+
+    // Files of the container
+    /// The files of the container, if the scripts in it are followed.
+    pub(super) files: Option<&'f mut dyn ScriptFiles>,
     /// How many called or sourced script files are being read.
     pub(super) open_files: u32,
     /// The script files that have had their first pass.
@@ -165,68 +193,10 @@ pub(super) struct ShellState<'f> {
     pub(super) changed_files: HashSet<String>,
     /// The folders that commands have copied.
     pub(super) folder_copies: Vec<FolderCopy>,
-    /// Whether the current shell may lack the features of bash.
-    pub(super) may_be_dash: bool,
     /// The commands that were added to the start scripts of the image.
     pub(super) appended_to_entrypoint: HashSet<Span>,
-    /// The index of the first command before which the current script may have exited.
-    pub(super) first_exit: Option<usize>,
-    /// The names of the variables with which the first shell began.
-    pub(super) initial_names: Vec<Text>,
-    pub(super) defined_functions: Rc<HashMap<String, Rc<ShellFunction>>>,
-    /// Whether the last command succeeded, if that is known.
-    pub(super) status: Option<bool>,
-    /// Whether `set -a` applies.
-    pub(super) exports_all: bool,
-    pub(super) script: Script,
-    pub(super) variables: HashMap<String, ShellVariable>,
-    pub(super) scopes: Vec<ShellScope>,
-    /// How many `Loop` scopes are open.
-    pub(super) loop_depth: u32,
-    /// How many function definitions are open.
-    pub(super) function_depth: u32,
-    /// The variables that the open scopes have set. They are forgotten at the end of one that may not have run.
-    pub(super) assigned: Vec<String>,
-    /// How many shells are open.
-    pub(super) shell_depth: u32,
-    /// How many `$(…)` are open.
-    pub(super) substitution_depth: u32,
-    /// The index of the scope of the innermost `$(…)`.
-    pub(super) substitution_scope: usize,
-    /// The length of `hosts` where the innermost `$(…)` began.
-    pub(super) substitution_hosts: usize,
-    /// Whether an arithmetic expression is being expanded.
-    pub(super) is_computing: bool,
-    /// The variables that calls of functions may have changed.
-    pub(super) calls: FunctionEffects,
-    /// How many `&` and `|` there were so far.
-    pub(super) forks: u32,
-    /// Variables that may not keep the text assigned to them, as after `declare -i`.
-    pub(super) opaque_variables: HashSet<String>,
-    /// Once `IFS` is set: the characters that may or may not end a word.
-    pub(super) separators: Vec<char>,
-    /// The here-documents by offset, if [`super::documents`] asks for them. `None` marks one whose text varies.
-    pub(super) documents: Option<HashMap<usize, Option<Text>>>,
-    /// How many bytes expansions have inserted so far.
-    pub(super) expanded_bytes: usize,
-    /// The hosts and containers that the current command runs in, from the outside in.
-    pub(super) hosts: Vec<Text>,
-    /// Whether `set -e` applies.
-    pub(super) ends_on_failure: bool,
-    /// What is left of [`WORK_BUDGET`], or 0 if commands are not repeated.
-    pub(super) remaining_budget: usize,
-    /// The items of arrays.
-    pub(super) arrays: HashMap<String, Vec<Text>>,
-    /// The positional parameters of the current function or script, if they are known.
-    pub(super) arguments: Option<Vec<Text>>,
-    /// In a call: the variables that it has declared.
-    pub(super) locals: Option<Vec<LocalVariable>>,
-    /// Whether the environment is known to have no variables besides the initial ones and those in `names_ever_set`.
-    pub(super) knows_all_names: bool,
-    /// Whether an unknown variable is treated as not set in `${NAME:-default}`.
-    pub(super) takes_defaults: bool,
-    /// The names of the variables that were set while `knows_all_names` held, even if their values are unknown.
-    pub(super) names_ever_set: HashSet<String>,
+
+    // Facts from the first pass
     /// Whether this is the first pass, which fills the fields below.
     pub(super) is_first_pass: bool,
     pub(super) blocks: OutputBlocks,
@@ -288,7 +258,7 @@ impl ShellState<'_> {
         self.remaining_budget > 0
     }
 
-    /// Marks the commands of a function's definition for removal, once a call replaces them.
+    /// Marks the commands of a function's definition for removal, once a call replaces them. The markers `(` and `)` of subshells stay.
     pub(super) fn skip_definition(&mut self, commands: Range<usize>) {
         for command in self.script.commands.get_mut(commands).unwrap_or_default() {
             command.is_skipped = !matches!(command.program(), "(" | ")");
@@ -296,6 +266,8 @@ impl ShellState<'_> {
     }
 
     /// Records the expanded text of the here-document at the offset `start`, if documents are collected.
+    ///
+    /// While commands are repeated, a document in a function is only recorded for its calls, not for the definition.
     pub(super) fn keep_document(&mut self, start: usize, text: &Text) {
         let is_definition = self.is_unrolling() && self.function_depth > 0;
         if is_definition {

@@ -24,10 +24,9 @@ impl ShellState<'_> {
     pub(super) fn variable(&self, name: &str) -> Option<&ShellVariable> {
         let variable = self.variables.get(name)?;
         // In `A=1; while …; do echo $A; A=2; done`, an earlier round may have changed the value.
-        if self.loop_depth > variable.loop_depth
-            && (self.set_in_loops.contains(name)
-                || (self.is_unrolling() && self.calls.is_set_by_function(name)))
-        {
+        let is_set_by_call = || self.is_unrolling() && self.calls.is_set_by_function(name);
+        let is_from_outside_loop = self.loop_depth > variable.loop_depth;
+        if is_from_outside_loop && (self.set_in_loops.contains(name) || is_set_by_call()) {
             return None;
         }
         // In `A=1; f() { echo $A; }; A=2`, the value depends on when `f` is called.
@@ -65,6 +64,7 @@ impl ShellState<'_> {
 
     /// Returns the value that `NAME=value` or `NAME+=value` gives the variable, if it is known.
     pub(super) fn assigned_value(&self, name: &str, value: Text, appends: bool) -> Option<Text> {
+        // Appending to an unset variable is an ordinary assignment.
         if !appends || (self.is_unrolling() && self.is_unset(name)) {
             return (!self.opaque_variables.contains(name)).then_some(value);
         }
@@ -87,7 +87,9 @@ impl ShellState<'_> {
         self.set(name, Some(value));
     }
 
-    /// Records an assignment and stores its value. With `None`, the value becomes unknown.
+    /// Records an assignment for the open scopes, the first pass and the current function, and applies a new `IFS`.
+    ///
+    /// The variable becomes unknown if `value` is `None` or too long, or if a declaration such as `declare -i` may change it.
     fn set(&mut self, name: &str, value: Option<NewValue<'_>>) {
         if self.is_unreachable() {
             // If the enclosing loop is cut short, a later round may have set the variable.

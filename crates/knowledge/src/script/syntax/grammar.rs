@@ -50,6 +50,7 @@ impl<'t> Parser<'t> {
         }
     }
 
+    /// Reads one simple command, compound command or function definition, with its redirections.
     fn parse_command(&mut self) -> Parsed {
         while self.accept(&["!", "time"])? {
             // Shells differ on `time -p`, and on a `!` or `time` that no word follows.
@@ -74,6 +75,7 @@ impl<'t> Parser<'t> {
             }
             "[[" => self.parse_conditional_expression()?,
             "function" => return self.parse_function_keyword(),
+            // `coproc` and `select` only exist in bash, and an alias may change how later lines are parsed.
             "coproc" | "select" | "alias" => return Err(Stop::Unsupported),
             // An unknown value may contain reserved words.
             text if text.starts_with(HOLE) => return Err(Stop::Unsupported),
@@ -94,6 +96,7 @@ impl<'t> Parser<'t> {
             match self.token.kind {
                 TokenKind::Word => self.advance()?,
                 TokenKind::Redirection => self.parse_redirection()?,
+                // `NAME (` begins a function definition.
                 _ if part_count == 1 && self.token.text == "(" => return self.parse_function_definition(),
                 _ => return Ok(()),
             }
@@ -101,6 +104,7 @@ impl<'t> Parser<'t> {
         }
     }
 
+    /// Reads a redirection and its target. For `<<`, records the here-document that starts on the next line.
     fn parse_redirection(&mut self) -> Parsed {
         let operator = self.token;
         self.advance()?;
@@ -222,9 +226,11 @@ impl<'t> Parser<'t> {
         self.advance()
     }
 
+    /// Reads a definition that begins with `function NAME`.
     fn parse_function_keyword(&mut self) -> Parsed {
         self.advance()?;
         self.parse_word()?;
+        // In `function f ( … )`, the parenthesis begins the body.
         if self.token.text == "(" && !self.rest().trim_start().starts_with(')') {
             return Err(Stop::Unsupported);
         }
@@ -241,6 +247,7 @@ impl<'t> Parser<'t> {
         self.nested(Self::parse_command)
     }
 
+    /// Moves past a word. Any other token ends the search without an error.
     fn parse_word(&mut self) -> Parsed {
         if self.token.kind == TokenKind::Word { self.advance() } else { Err(Stop::Unsupported) }
     }

@@ -1,7 +1,9 @@
+//! Tests which scripts have a syntax error, and where it is reported.
+
 use super::SyntaxErrorKind::{MissingOperand, Unclosed, Unexpected};
 use super::*;
 
-fn error(script: &str) -> Option<(&str, SyntaxErrorKind)> {
+fn error_token_and_kind(script: &str) -> Option<(&str, SyntaxErrorKind)> {
     syntax_error(script).map(|error| (script.get(error.token).unwrap(), error.kind))
 }
 
@@ -19,7 +21,7 @@ fn errors_point_to_their_token() {
         ("echo ready (at last)", "(", Unexpected),
         ("ID=$(uuid; start", "$(", Unclosed(")")),
     ] {
-        assert_eq!(error(script), Some((token, kind)), "{script}");
+        assert_eq!(error_token_and_kind(script), Some((token, kind)), "{script}");
     }
 }
 
@@ -36,7 +38,7 @@ fn the_syntax_of_bash_and_dash_is_accepted() {
         "echo done fi; rm !(keep)",
         "a &&\n\n# why\nb \\\n  c",
     ] {
-        assert_eq!(error(script), None, "{script}");
+        assert_eq!(error_token_and_kind(script), None, "{script}");
     }
 }
 
@@ -48,6 +50,6 @@ fn the_lines_before_the_broken_command_are_valid() {
 #[test]
 fn deep_nesting_is_not_checked() {
     for opener in ["( ", "\"${", "$(", "a=(", "f() "] {
-        assert_eq!(error(&opener.repeat(100_000)), None, "{opener}");
+        assert_eq!(error_token_and_kind(&opener.repeat(100_000)), None, "{opener}");
     }
 }

@@ -112,7 +112,9 @@ impl<'t> Parser<'t> {
         self.scan_expansion_or_char()
     }
 
+    /// Reads one expansion, escape or character. These are read alike inside and outside of double quotes.
     fn scan_expansion_or_char(&mut self) -> Parsed {
+        // `$$` is the process id, so its second `$` begins no expansion.
         if self.eat("$$") {
             return Ok(());
         }
@@ -170,6 +172,7 @@ impl<'t> Parser<'t> {
         }
     }
 
+    /// Reads the rest of `${…}`.
     fn scan_parameter(&mut self) -> Parsed {
         let unclosed = self.unclosed(2, "}");
         while !self.eat("}") {
@@ -232,6 +235,7 @@ impl<'t> Parser<'t> {
         })
     }
 
+    /// Moves past the here-documents that the last line has announced. Gives up if a delimiter is missing.
     fn skip_here_documents(&mut self) -> Parsed {
         for document in std::mem::take(&mut self.here_documents) {
             loop {
@@ -250,7 +254,9 @@ impl<'t> Parser<'t> {
 /// Returns `true` if a shell may read `word` as something other than the ordinary word that the scanner has found.
 fn is_ambiguous_word(word: &str) -> bool {
     // Bash reads `ids[i + 1]=2` as one word.
-    let has_open_subscript = !word.starts_with('[') && word.rfind('[') > word.rfind(']');
+    let has_open_bracket =
+        word.rfind('[').is_some_and(|open| word.rfind(']').is_none_or(|close| close < open));
+    let has_open_subscript = !word.starts_with('[') && has_open_bracket;
     let is_unquoted = !word.contains(['"', '\'']);
     // `f\` and `i` on two lines are the reserved word `fi`.
     let may_be_split_keyword = word.contains("\\\n") && !word.contains(['"', '\'', '/', '=']);
