@@ -76,7 +76,11 @@ const fn declared(
 const UNKNOWN_RELEASE: &[u32] = &[];
 
 /// A library that works with Kafka 4 from the release `for_kafka_4` on.
-const fn library(name: &'static str, declaration: Declaration, for_kafka_4: &'static [u32]) -> ClientLibrary {
+const fn client_library(
+    name: &'static str,
+    declaration: Declaration,
+    for_kafka_4: &'static [u32],
+) -> ClientLibrary {
     ClientLibrary {
         name,
         declaration,
@@ -89,16 +93,16 @@ const fn library(name: &'static str, declaration: Declaration, for_kafka_4: &'st
 }
 
 const fn kafka_python(file: &'static str) -> ClientLibrary {
-    let defaults = library("kafka-python", declared(file, "kafka-python", &["=="]), &[2, 0, 2]);
+    let defaults = client_library("kafka-python", declared(file, "kafka-python", &["=="]), &[2, 0, 2]);
     ClientLibrary { startup_error: "NoBrokersAvailable", ..defaults }
 }
 
 const fn on_librdkafka(name: &'static str, declaration: Declaration) -> ClientLibrary {
-    ClientLibrary { is_librdkafka: true, ..library(name, declaration, &[1, 8, 2]) }
+    ClientLibrary { is_librdkafka: true, ..client_library(name, declaration, &[1, 8, 2]) }
 }
 
 const fn aiokafka(file: &'static str) -> ClientLibrary {
-    let defaults = library("aiokafka", declared(file, "aiokafka", &["=="]), UNKNOWN_RELEASE);
+    let defaults = client_library("aiokafka", declared(file, "aiokafka", &["=="]), UNKNOWN_RELEASE);
     ClientLibrary { startup_error: "KafkaConnectionError: Unable to bootstrap", ..defaults }
 }
 
@@ -110,9 +114,9 @@ const IN_POM: &[&str] = &["</artifactId>", "<version>"];
 
 /// The known libraries, with an entry for each way to declare one.
 pub static LIBRARIES: [ClientLibrary; 21] = [
-    library("kafka-python", declared("pyproject.toml", "kafka-python", &["=="]), &[2, 0, 2]),
+    client_library("kafka-python", declared("pyproject.toml", "kafka-python", &["=="]), &[2, 0, 2]),
     // Spark 2.4 has the client of Kafka 2.0.
-    library("PySpark", declared("requirements.txt", "pyspark", &["=="]), &[3]),
+    client_library("PySpark", declared("requirements.txt", "pyspark", &["=="]), &[3]),
     kafka_python("requirements.txt"),
     kafka_python(by_name::DOCKERFILE),
     aiokafka("requirements.txt"),
@@ -121,16 +125,20 @@ pub static LIBRARIES: [ClientLibrary; 21] = [
     // Up to 1.40, sarama commits offsets with a request that Kafka 4 no longer supports. The Shopify module has no later release.
     ClientLibrary {
         scheme: SchemeHandling::Invalid,
-        ..library("sarama", declared("go.mod", "github.com/Shopify/sarama", &["v"]), &[1, 41])
+        ..client_library("sarama", declared("go.mod", "github.com/Shopify/sarama", &["v"]), &[1, 41])
     },
     ClientLibrary {
         scheme: SchemeHandling::Invalid,
-        ..library("sarama", declared("go.mod", "github.com/IBM/sarama", &["v"]), &[1, 41])
+        ..client_library("sarama", declared("go.mod", "github.com/IBM/sarama", &["v"]), &[1, 41])
     },
     ClientLibrary {
         first_release_for_groups_in_4_0_0: &[0, 4, 48],
         scheme: SchemeHandling::Invalid,
-        ..library("kafka-go", declared("go.mod", "github.com/segmentio/kafka-go", &["v"]), UNKNOWN_RELEASE)
+        ..client_library(
+            "kafka-go",
+            declared("go.mod", "github.com/segmentio/kafka-go", &["v"]),
+            UNKNOWN_RELEASE,
+        )
     },
     on_librdkafka(
         "confluent-kafka-go",
@@ -142,25 +150,41 @@ pub static LIBRARIES: [ClientLibrary; 21] = [
     ),
     ClientLibrary {
         scheme: SchemeHandling::Invalid,
-        ..library("kafkajs", declared("package.json", "\"kafkajs\"", &[":", "\""]), &[1, 15])
+        ..client_library("kafkajs", declared("package.json", "\"kafkajs\"", &[":", "\""]), &[1, 15])
     },
-    library("kafka-clients", declared("pom.xml", "<artifactId>kafka-clients", IN_POM), &[2, 1]),
-    library("kafka-clients", declared("build.gradle", "org.apache.kafka:kafka-clients", &[":"]), &[2, 1]),
-    library("kafka-clients", declared("build.gradle.kts", "org.apache.kafka:kafka-clients", &[":"]), &[2, 1]),
+    client_library("kafka-clients", declared("pom.xml", "<artifactId>kafka-clients", IN_POM), &[2, 1]),
+    client_library(
+        "kafka-clients",
+        declared("build.gradle", "org.apache.kafka:kafka-clients", &[":"]),
+        &[2, 1],
+    ),
+    client_library(
+        "kafka-clients",
+        declared("build.gradle.kts", "org.apache.kafka:kafka-clients", &[":"]),
+        &[2, 1],
+    ),
     // Spring Boot 2.2 is the first with kafka-clients 2.3.
-    library(SPRING_BOOT, declared("pom.xml", "<artifactId>spring-boot-starter-parent", IN_POM), &[2, 2]),
-    library(SPRING_BOOT, declared("build.gradle", "'org.springframework.boot'", &["version", "'"]), &[2, 2]),
-    library(
+    client_library(
+        SPRING_BOOT,
+        declared("pom.xml", "<artifactId>spring-boot-starter-parent", IN_POM),
+        &[2, 2],
+    ),
+    client_library(
+        SPRING_BOOT,
+        declared("build.gradle", "'org.springframework.boot'", &["version", "'"]),
+        &[2, 2],
+    ),
+    client_library(
         SPRING_BOOT,
         declared("build.gradle", "\"org.springframework.boot\"", &["version", "\""]),
         &[2, 2],
     ),
-    library(
+    client_library(
         SPRING_BOOT,
         declared("build.gradle.kts", "\"org.springframework.boot\"", &[")", "version", "\""]),
         &[2, 2],
     ),
-    library(SPRING_BOOT, declared("pom.xml", "<artifactId>spring-boot-dependencies", IN_POM), &[2, 2]),
+    client_library(SPRING_BOOT, declared("pom.xml", "<artifactId>spring-boot-dependencies", IN_POM), &[2, 2]),
 ];
 
 /// Returns the libraries that a dependency file declares. `text` must have no comments.
