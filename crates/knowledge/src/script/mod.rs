@@ -134,7 +134,7 @@ pub struct Command {
     /// The parser drops the command at the end, for example from the definition of a function whose calls it lists.
     pub(crate) is_skipped: bool,
     output: Output,
-    /// The number of `$(…)` around the command.
+    /// The number of substitutions, piped blocks, and piped or redirected nested scripts around the command.
     substitutions: u32,
     /// The subshells around the command; see [`subshells_of`].
     subshells: Vec<u32>,

@@ -111,7 +111,7 @@ enum SharedValue<'m> {
     Host(Cow<'m, str>),
     /// An outside address that the nodes refer to.
     Address(Cow<'m, str>, Option<u16>),
-    /// `zookeeper.connect`, with the project or folder in which its names are valid.
+    /// `zookeeper.connect`, with its project or folder if it has no dot; or a made-up key that ties a broker to its migration.
     ZooKeeper(String),
     /// A voter list, sorted, with the project in which its names are valid.
     List(Option<DeploymentRef>, Vec<Cow<'m, str>>),

@@ -60,7 +60,7 @@ pub struct Process {
     pub empty_folders: Vec<Text>,
     /// Whether an operator creates the container from a resource, so that the files have no image, command or variables for it.
     pub is_created_by_operator: bool,
-    /// The containers that run before this one, in order, if they can leave files for it.
+    /// The pod's init containers, in order and without sidecars. Only filled for a main container that runs Kafka and has no patches.
     pub init_containers: Vec<Process>,
     /// The volumes that may be shared with `init_containers`: each mount point, and the volume's name joined with the mounted subfolder.
     pub shared_volumes: Vec<(String, String)>,

@@ -1,7 +1,7 @@
 //! Finds each node of a revision in an earlier one.
 //!
-//! A node is recognised by its disks, then by its name, then by its machine. It is never recognised by its id alone, which may be what
-//! has changed.
+//! A new container first takes the place of a node on a host that had its id and address. Any other node is recognised by its disks, then
+//! by its name, then by its machine. It is never recognised by its id alone, which may be what has changed.
 
 use std::collections::BTreeMap;
 
@@ -43,6 +43,7 @@ pub fn pair_nodes<'m>(before: &'m Model, after: &'m Model) -> HashMap<NodeRef, &
             && old.process.is_some_and(|process| continued.contains(&process.deployment));
         let crosses_stages = is_in_stage && was_in_continued_stage;
         let changes_stage_kind = new.is_some_and(|new| are_in_other_kinds_of_stage(before, old, after, new));
+        // A stage that continues was already compared with its own later revision, so its remaining nodes are gone.
         if !crosses_stages && !changes_stage_kind {
             pairs.insert(at, old);
         }
@@ -55,8 +56,8 @@ pub(crate) fn is_superseded(old: &Node, after: &Model) -> bool {
     old.process.is_some_and(|at| after.compose.stages.superseded.contains(&at.deployment))
 }
 
-/// Whether only one of two nodes in the same folder is in an assumed stage, or in a trial stage. Such a stage comes and goes with an
-/// overlay, and does not take the place of another one.
+/// Whether two nodes in the same folder are in stages of different kinds. An assumed stage or a trial stage comes and goes with an
+/// overlay, and does not take the place of a stage of another kind.
 fn are_in_other_kinds_of_stage(before: &Model, old: &Node, after: &Model, new: &Node) -> bool {
     let stages = before.stage_of(old.process).zip(after.stage_of(new.process));
     old.folder == new.folder && stages.is_some_and(|(old_stage, new_stage)| old_stage.kind != new_stage.kind)

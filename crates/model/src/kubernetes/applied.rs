@@ -64,7 +64,8 @@ pub struct ManifestApplier {
     pub path: String,
     /// The controller that reads the applier.
     pub deployer: Option<Deployer>,
-    /// The name of the release, if the applier installs a chart.
+    /// For an Argo CD Application: the release name that a chart would get (`helm.releaseName`, or else the Application's name), if it
+    /// is literal.
     pub release: Option<String>,
     /// Whether deleting the applier also deletes the objects that it applied.
     pub prunes: bool,

@@ -150,7 +150,8 @@ pub enum StartEvidence {
     /// Compose finds the files by itself, or they complete each other.
     #[default]
     Stacked,
-    /// An overlay or env file is named after one of several stages, such as `compose.prod.yml`.
+    /// An overlay or env file is named after one of several stages, such as `compose.prod.yml`, or overlays are assumed on a base that
+    /// is for production.
     StageName,
     /// An overlay contradicts another one, so the two are treated as alternatives.
     Rival,

@@ -1,4 +1,4 @@
-//! Evaluates tests such as `[ -n "$HOST" ]` and `[[ $MODE == kraft* ]]`, if commands are repeated and their values are known.
+//! Evaluates tests such as `[ -n "$HOST" ]` and `[[ $MODE == kraft* ]]`, if loops and calls are unrolled and the values are known.
 
 use super::Parser;
 use super::parts::MAX_PATTERN_LENGTH;
@@ -38,6 +38,7 @@ impl Parser<'_, '_, '_> {
             // dash has no `[[`.
             ("[[", _) if self.state.may_be_dash => None,
             ("[[", [inside @ .., _]) => {
+                // A match with `=~` was evaluated while its pattern was read.
                 self.repetition.has_matched.or_else(|| self.evaluate_joined_tests(inside))
             }
             _ => None,
@@ -52,7 +53,7 @@ impl Parser<'_, '_, '_> {
         }
         // One true test decides `||`, and one false test decides `&&`.
         let decisive = sign == '|';
-        // Each operator has two characters, and `words` lacks the leading `[[`.
+        // `operators` has an entry for each character of `&&` or `||`, and `words` lacks the leading `[[`.
         let ends = self.operators.iter().step_by(2).map(|operator| operator.next_word - 1);
 
         let (mut start, mut result) = (0, Some(!decisive));

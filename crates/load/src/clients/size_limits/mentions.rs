@@ -146,7 +146,7 @@ fn read_value(
     let value = value::read(code.as_str(), name, syntax);
     let needs_constants = match &value {
         LimitValue::Unknown => true,
-        // Otherwise, the referenced constant is a mention of its own.
+        // A referenced constant that is named like a limit is a mention of its own, and is only evaluated here for a cluster's limit.
         LimitValue::Reference(referenced) => owner == LimitOwner::Cluster || referenced.unit.is_none(),
         LimitValue::Number(_) | LimitValue::Absent => false,
     };
@@ -171,6 +171,8 @@ fn may_set_limit_without_number(
 }
 
 /// Returns `true` for the Kafka output of Filebeat and the other Beats, which uses gzip unless `compression` is set.
+///
+/// `full_key` is in lower case and has no separators.
 fn compresses_by_default(full_key: &str, outline: &FileOutline<'_>, offset: usize) -> bool {
     full_key.ends_with("outputkafkamaxmessagebytes")
         && !outline.has_sibling(offset, &["compression", "outputkafkacompression"])

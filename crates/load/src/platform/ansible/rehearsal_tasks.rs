@@ -1,6 +1,7 @@
 //! Simulates commands and file modules in a rehearsal, to follow a cluster id through task results and files to where it is used.
 //!
 //! A *rehearsal* simulates the first run of a playbook on empty machines. A random id gets a [`StandIn`] there, a symbol for its value.
+//! A *round* is one run of a task on one host; a task with a loop has a round for each item.
 
 use super::run::{PlaybookRun, TaskContext, TaskHosts};
 use super::task::{self, AnsibleTask, ModuleKind, TaskCertainty};

@@ -103,7 +103,8 @@ fn unedited_copy_verdict(servers: &ServerFiles, copy: &ServerFile) -> Option<Fil
     }
     let peers = Peers::find(servers, copy);
     let twin = peers.running.iter().find(|other| other.has_id_of(copy))?;
-    // If each host has its own folder, a copy next to the original is not for another host. Nor is a copy with other keys unedited.
+    // If each host has its own folder, a copy next to the original is not for another host.
+    // A copy whose keys differ from the original's has been edited.
     let has_folder_per_host = peers.running.iter().any(|other| other.folder() != copy.folder());
     if has_folder_per_host || !same_node::have_same_keys(&copy.node, &twin.node) {
         return None;
@@ -136,7 +137,7 @@ fn may_be_additional_node(
     peers: &Peers<'_>,
 ) -> bool {
     if same_node::coordinator_addresses(&copy.node).is_none() {
-        // A file without voters or ZooKeeper is only a few lines, of which nobody keeps several backups.
+        // A file without voters or ZooKeeper only has a few lines. Several copies of such a file are further nodes rather than backups.
         return servers.files_below(copy.folder()).filter(|other| other.is_named_like_copy()).count() > 1;
     }
     let another_copy_runs = peers.running.iter().any(|other| other.is_named_like_copy());
@@ -189,6 +190,8 @@ impl<'s> Peers<'s> {
     }
 
     /// Searches ever higher folders above the copy, until each of its voters has a running file.
+    ///
+    /// The search keeps the previous folder's peers if the next one has too many controllers, or yields fewer running files.
     fn find(servers: &'s ServerFiles, copy: &ServerFile) -> Peers<'s> {
         let voter_count = copy.node.quorum_addresses().map_or(0, |voters| voters.len());
         let is_peer = |other: &&ServerFile| {

@@ -199,7 +199,8 @@ impl<'m> NearbyProjects<'m> {
         Vec::new()
     }
 
-    /// Returns all nodes of the nearest projects that have a voter other than loopback in common with the file.
+    /// Returns all nodes of the projects that list the file's first non-loopback voter with a match in the nearest folder, up to
+    /// `MAX_PROJECTS_PER_VOTER` projects.
     pub(super) fn containers_with_voter_of(&self, file: &ServerFile) -> Vec<&'m Node> {
         let voters = file.node.quorum_addresses().unwrap_or_default();
         for folder in path::upwards(file.folder()) {

@@ -350,7 +350,7 @@ impl ScriptFiles for ScriptWalk<'_, '_> {
             && !name.contains(kraftlint_reading::text::HOLE)
     }
 
-    /// Whatever depends on `[[`, `==` or `source` is unknown in such a shell. A Dockerfile may choose another shell for its build.
+    /// Returns `true` if `sh` may be dash, which lacks `[[`, `==` and `source`. A Dockerfile may choose another shell for its build.
     fn sh_may_be_dash(&self) -> bool {
         let has_other_shell =
             self.is_in_build() && self.start.built_image.is_some_and(|image| !image.has_default_shell());

@@ -183,6 +183,7 @@ fn parse_command_at(file: &str, words: &[&str], index: usize) -> Option<(Compose
         StartEvidence::Mentioned => command.files.len() > 1,
         _ => !command.files.is_empty() || !command.env_files.is_empty(),
     };
+    // `ComposeCommand::new` has lowered the evidence to `Mentioned` unless the verb starts a project, as `up` does.
     let starts_project = command.evidence != StartEvidence::Mentioned;
     if !names_files && !starts_project {
         return None;

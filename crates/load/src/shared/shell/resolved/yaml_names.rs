@@ -19,7 +19,8 @@ pub(super) fn words_in_yaml(sources: &Sources) -> HashSet<String> {
     words
 }
 
-/// Returns the variables that are the whole value of a Kafka server setting, such as `NAME` in `KAFKA_LISTENERS: ${NAME}`.
+/// Returns the variables that are the whole value of a Kafka server setting, or that start it without braces before `:`, `-` or `?`, as
+/// in `$HOST:2181`.
 pub(super) fn server_setting_variables(sources: &Sources) -> HashSet<String> {
     let mut names = HashSet::default();
     for file in sources.ids().filter(|file| by_name::is_read_as_yaml(sources.name(*file))) {

@@ -1,4 +1,5 @@
-//! Records the assumption that a node runs with settings that only stand in for an unread file.
+//! Records the assumption that a node runs with settings that only stand in for an unread file. Because of this doubt, such
+//! settings give at most warnings, and never make a check hold.
 
 use crate::shared::files::assumed::ProvisionalSettings;
 use crate::shared::prelude::*;
