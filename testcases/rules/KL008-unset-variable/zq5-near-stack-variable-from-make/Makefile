@@ -1,0 +1,5 @@
+include .env
+export
+
+deploy:
+	docker stack deploy -c compose.yml depot

@@ -1,0 +1,2 @@
+#!/bin/bash
+docker stack deploy -c compose.yml depot

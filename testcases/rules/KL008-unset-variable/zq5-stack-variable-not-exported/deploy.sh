@@ -1,0 +1,4 @@
+#!/bin/bash
+source ./settings.sh
+: "${HOURS:?}"
+docker stack deploy -c compose.yml depot

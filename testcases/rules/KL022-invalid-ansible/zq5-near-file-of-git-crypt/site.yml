@@ -1,0 +1,4 @@
+- name: Streams
+  hosts: kafka
+  roles:
+    - kafka

@@ -1,0 +1,2 @@
+#!/bin/bash
+docker stack deploy -c <(docker compose config) depot

@@ -1,0 +1,2 @@
+#!/bin/bash
+docker-compose config | docker stack deploy -c - depot

@@ -1,0 +1,2 @@
+#!/bin/bash
+helm install bus confluentinc/cp-helm-charts -f values.yaml

@@ -1,0 +1,2 @@
+cp-kafka:
+  brokers: 3

@@ -1,0 +1,2 @@
+deploy:
+	$(COMPOSE) -f compose.yml up -d

@@ -1,0 +1,2 @@
+deploy:
+	docker compose -p blue -f compose.yml up -d
