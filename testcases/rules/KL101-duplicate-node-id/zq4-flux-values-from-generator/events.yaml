@@ -1,0 +1,5 @@
+image:
+  repository: bitnamilegacy/kafka
+broker:
+  replicaCount: 1
+  minId: 2

@@ -1,0 +1,22 @@
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata:
+  name: events
+spec:
+  interval: 10m
+  chart:
+    spec:
+      chart: kafka
+      version: 32.4.0
+      sourceRef: {kind: HelmRepository, name: bitnami}
+  valuesFrom:
+    - kind: ConfigMap
+      name: node-ids
+      valuesKey: first-broker
+      targetPath: broker.minId
+  values:
+    image:
+      repository: bitnamilegacy/kafka
+    broker:
+      replicaCount: 1
+      minId: 2

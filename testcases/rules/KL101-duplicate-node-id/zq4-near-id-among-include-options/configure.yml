@@ -1,0 +1,1 @@
+- template: {src: server.properties.j2, dest: /etc/kafka/server.properties}

@@ -1,0 +1,3 @@
+- hosts: kafka
+  tasks:
+    - include: configure.yml id={{ number }}

@@ -1,0 +1,3 @@
+- hosts: kafka
+  tasks:
+    - template: {src: server.properties.j2, dest: /etc/kafka/server.properties}
