@@ -1,0 +1,2 @@
+#!/bin/sh
+docker compose --env-file old.env up -d

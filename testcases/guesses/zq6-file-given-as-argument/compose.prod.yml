@@ -1,0 +1,4 @@
+services:
+  bus:
+    environment:
+      KAFKA_NUM_PARTITIONS: 6

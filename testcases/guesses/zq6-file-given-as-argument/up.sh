@@ -1,0 +1,2 @@
+#!/bin/sh
+docker compose -f "$1" up -d

@@ -1,0 +1,4 @@
+services:
+  bus:
+    environment:
+      KAFKA_PROCESS_ROLES: broker,controller

@@ -1,0 +1,2 @@
+#!/bin/sh
+ROLES=broker,controler docker compose up -d

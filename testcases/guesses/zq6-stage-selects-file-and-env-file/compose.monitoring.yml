@@ -1,0 +1,3 @@
+services:
+  grafana:
+    image: grafana/grafana:12.1.0

@@ -1,0 +1,4 @@
+services:
+  bus:
+    environment:
+      KAFKA_LOG_RETENTION_HOURS: 72

@@ -1,0 +1,2 @@
+resources:
+  - kafka.yaml
