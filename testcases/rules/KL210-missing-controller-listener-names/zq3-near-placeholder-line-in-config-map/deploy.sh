@@ -1,0 +1,2 @@
+#!/bin/sh
+envsubst < kafka.yaml | kubectl apply -f -

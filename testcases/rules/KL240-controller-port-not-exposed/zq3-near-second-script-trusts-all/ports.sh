@@ -1,0 +1,3 @@
+#!/bin/bash
+firewall-cmd --permanent --add-port=9092/tcp
+firewall-cmd --reload

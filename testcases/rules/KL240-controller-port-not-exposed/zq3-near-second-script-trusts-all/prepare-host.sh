@@ -1,0 +1,2 @@
+#!/bin/bash
+firewall-cmd --set-default-zone=trusted

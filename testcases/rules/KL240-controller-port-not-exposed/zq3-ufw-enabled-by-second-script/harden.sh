@@ -1,0 +1,3 @@
+#!/bin/bash
+ufw allow 22/tcp
+ufw --force enable

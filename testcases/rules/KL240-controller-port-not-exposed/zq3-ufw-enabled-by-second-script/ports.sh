@@ -1,0 +1,2 @@
+#!/bin/bash
+ufw allow 9092/tcp

@@ -1,0 +1,3 @@
+#!/bin/sh
+./manage.sh reset
+./manage.sh start
