@@ -1,0 +1,9 @@
+services:
+  kafka:
+    image: apache/kafka:4.1.0
+    entrypoint: [bash, /start.sh]
+    volumes:
+      - ./start.sh:/start.sh
+      - data:/var/lib/kafka/data
+volumes:
+  data:

@@ -1,0 +1,11 @@
+services:
+  kafka:
+    image: apache/kafka:4.1.0
+    entrypoint: [bash, /start.sh]
+    volumes:
+      - ./start.sh:/start.sh
+      - ./server.properties:/config/server.properties
+      - /etc/site:/etc/site:ro
+      - data:/var/lib/kafka/data
+volumes:
+  data:

@@ -1,0 +1,7 @@
+#!/bin/bash
+cp /config/server.properties /tmp/server.properties
+source /etc/site/kafka.env
+: "${CODEC:=unset}"
+echo "compression.type=$CODEC" >> /tmp/server.properties
+/opt/kafka/bin/kafka-storage.sh format --ignore-formatted -t q7RtWm2xSYuJ9dKcPz4aLg -c /tmp/server.properties
+exec /opt/kafka/bin/kafka-server-start.sh /tmp/server.properties

@@ -1,0 +1,4 @@
+#!/bin/bash
+sed -i '' 's/PARTITION_COUNT/3/' server.properties
+/opt/kafka/bin/kafka-storage.sh format --ignore-formatted -t q7RtWm2xSYuJ9dKcPz4aLg -c server.properties
+/opt/kafka/bin/kafka-server-start.sh server.properties

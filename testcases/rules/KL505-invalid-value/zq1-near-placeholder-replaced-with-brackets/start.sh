@@ -1,0 +1,5 @@
+#!/bin/bash
+cp /config/server.properties /tmp/server.properties
+sed -i 's/^num.partitions=[A-Z\_]*/num.partitions=3/' /tmp/server.properties
+/opt/kafka/bin/kafka-storage.sh format --ignore-formatted -t q7RtWm2xSYuJ9dKcPz4aLg -c /tmp/server.properties
+exec /opt/kafka/bin/kafka-server-start.sh /tmp/server.properties

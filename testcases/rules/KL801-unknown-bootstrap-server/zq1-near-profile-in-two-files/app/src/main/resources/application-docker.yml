@@ -1,0 +1,3 @@
+spring:
+  kafka:
+    bootstrap-servers: localhost:9094

@@ -1,0 +1,3 @@
+FROM node:26
+COPY . /app
+CMD ["node", "/app/index.js"]
