@@ -1,0 +1,16 @@
+services:
+  kafka:
+    image: apache/kafka:4.1.0
+    environment:
+      CLUSTER_ID: Mx4tG0nVQ7e2rWb9ZyHcuA
+      KAFKA_NODE_ID: 1
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+  scans:
+    build: .
+    environment:
+      MAX_REQUEST_MB: 1

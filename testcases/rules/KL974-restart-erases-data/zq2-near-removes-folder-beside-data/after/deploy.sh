@@ -1,0 +1,4 @@
+#!/bin/sh
+docker compose down
+rm -rf "${DATA_DIR:-/srv/kafka}.old"
+docker compose up -d

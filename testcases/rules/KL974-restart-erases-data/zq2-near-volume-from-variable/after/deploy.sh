@@ -1,0 +1,4 @@
+#!/bin/sh
+docker compose down
+docker volume rm "$CACHE_VOLUME"
+docker compose up -d

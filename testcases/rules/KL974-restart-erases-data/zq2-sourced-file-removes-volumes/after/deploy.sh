@@ -1,0 +1,3 @@
+#!/bin/sh
+. ./scripts/stop.sh
+docker compose up -d

@@ -1,0 +1,4 @@
+#!/bin/sh
+PROJECT=$(docker compose config --format json | jq -r .name)
+docker compose down
+docker compose up -d
