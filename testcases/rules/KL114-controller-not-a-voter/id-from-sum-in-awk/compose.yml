@@ -1,0 +1,12 @@
+services:
+  kafka:
+    image: apache/kafka:4.1.0
+    entrypoint: [bash, /start.sh]
+    environment:
+      NODE_NAME: kafka-1
+    volumes:
+      - ./start.sh:/start.sh
+      - ./base.properties:/base.properties
+      - data:/var/lib/kafka/data
+volumes:
+  data:
