@@ -82,7 +82,7 @@ fn unused(input: &RunInput, report: &Report, files: &[File]) -> String {
     let mut items = Vec::new();
     for File { name, .. } in files.iter().filter(|file| file.is_checked()) {
         let why = match report.files.iter().find(|note| note.path == *name) {
-            Some(note) if !note.used => &note.what,
+            Some(note) if !note.is_used => &note.description,
             None if report.sources.find(name).is_none() && !is_for_kraftlint(name, input) => {
                 "it is ignored, or neither its name nor another file links it to Kafka"
             }
