@@ -35,7 +35,9 @@ static WORDS: LazyLock<Vec<(u64, String)>> = LazyLock::new(|| {
         .flat_map(|package| case::files_below(&case::root().join("crates").join(package).join("src")))
     {
         let text = std::fs::read_to_string(file).unwrap();
-        let strings = text.lines().flat_map(|line| line.split('"').skip(1).step_by(2));
+        // The inputs of unit tests are not searched for, and some do have an effect: a guide with `docker compose up` shows a start.
+        let code = text.split("\n#[cfg(test)]\nmod tests {").next().unwrap();
+        let strings = code.lines().flat_map(|line| line.split('"').skip(1).step_by(2));
         words.extend(
             strings
                 .filter(|s| (3..32).contains(&s.len()) && s.is_ascii() && !s.contains(['\\', '{']))
