@@ -505,7 +505,7 @@ fn undeclared_references_and_invalid_fields_are_reported() {
     )]);
     assert_eq!(
         messages(&project),
-        ["`foo` is not a valid key for a service", "`user` is not a string", "ContainerNameTwice"]
+        ["`foo` is not a valid key for a service", "`user` is not a string", "DuplicateContainerName"]
     );
 }
 
