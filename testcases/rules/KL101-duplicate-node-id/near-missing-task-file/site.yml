@@ -1,4 +1,4 @@
 - hosts: kafka
   tasks:
-    - include_tasks: ../shared/kafka_ids.yml
+    - include_tasks: ../common/kafka_ids.yml
     - template: {src: server.properties.j2, dest: /etc/kafka/server.properties}
