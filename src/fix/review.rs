@@ -51,7 +51,7 @@ impl FixReviewer {
         let mut settings = Settings { detail: Detail::Names, ..input.settings.unfiltered() };
         let Some(deployed) = &input.known.before else {
             let (deployed, settings) = self.unfixed.get_or_init(|| {
-                settings.run.is_for_plan |= self.restart_erases_data;
+                settings.run.needs_restarts |= self.restart_erases_data;
                 let revision = step::earlier(&input.split_files, unfixed, &input.roots, &mut settings);
                 (revision, settings)
             });

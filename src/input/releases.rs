@@ -74,6 +74,7 @@ impl RunInput {
     fn check_without_kafka_version(&self, files: &dyn Files, roots: &[String]) -> Revision {
         let mut settings = self.settings.with_release(None);
         settings.run.is_for_plan = false;
+        settings.run.needs_restarts = false;
         self.split_files
             .lint(files, &settings, |files, settings| kraftlint_engine::earlier(files, roots, settings))
     }

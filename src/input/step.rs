@@ -12,7 +12,7 @@ use kraftlint_checks::settings::{RestartedNodes, Settings};
 use kraftlint_model::compose::stage::ReplacedValues;
 use kraftlint_reading::source::Files;
 
-/// Checks the earlier revision. If the restarts will be needed, sets `settings.run.is_for_plan`, which makes the engine
+/// Checks the earlier revision. If the restarts will be needed, sets `settings.run.needs_restarts`, which makes the engine
 /// collect everything that can restart a node. Pass the same `settings` to [`later`].
 pub(crate) fn earlier(
     texts: &SplitFiles,
@@ -21,14 +21,14 @@ pub(crate) fn earlier(
     settings: &mut Settings,
 ) -> Revision {
     let check = |files: &dyn Files, settings: &Settings| kraftlint_engine::earlier(files, roots, settings);
-    settings.run.is_for_plan |= !settings.run.states.is_empty();
+    settings.run.needs_restarts |= !settings.run.states.is_empty();
     let before = texts.lint(files, settings, check);
-    if settings.run.is_for_plan || !has_data_at_stake(&before) {
+    if settings.run.is_for_plan || settings.run.needs_restarts || !has_data_at_stake(&before) {
         return before;
     }
 
     // KL974 must see every cause of a restart.
-    settings.run.is_for_plan = true;
+    settings.run.needs_restarts = true;
     texts.lint(files, settings, check)
 }
 

@@ -52,8 +52,12 @@ pub fn lint_since(
 
     // If every known start overrides a value, as in `NODE_ID=2 docker compose up`, someone may still run a plain
     // `docker compose up` and get the value from `.env`. Check that start too, and keep the result only if it has a
-    // problem of its own. In a comparison, the caller makes this decision for both revisions.
-    if before.is_none() && current.model.compose.stages.replaced_values == ReplacedValues::ProbablyUsed {
+    // problem of its own. If the earlier revision has such values too, the caller decides this for both revisions.
+    let replaced_before =
+        before.map_or(ReplacedValues::None, |before| before.model.compose.stages.replaced_values);
+    if replaced_before == ReplacedValues::None
+        && current.model.compose.stages.replaced_values == ReplacedValues::ProbablyUsed
+    {
         let mut plain_settings = settings.clone();
         plain_settings.run.assumes_plain_starts = true;
         let with_plain_starts = examine(&plain_settings);

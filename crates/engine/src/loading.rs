@@ -20,7 +20,8 @@ pub(crate) fn load_since(
 ) -> LoadedModel {
     let Declarations { clusters, projects, releases } = Declarations::collect(settings);
     let mut compose = kraftlint_reading::compose::Options { projects, ..settings.compose.clone() };
-    compose.run.keeps_other_options = settings.run.is_for_plan;
+    let records_node_inputs = settings.run.is_for_plan || settings.run.needs_restarts;
+    compose.run.keeps_other_options = records_node_inputs;
     compose.run.is_compared = settings.run.is_compared;
     let history = &settings.run.history;
     let options = kraftlint_load::LoadOptions {
@@ -35,6 +36,7 @@ pub(crate) fn load_since(
         unchanged: &settings.run.unchanged,
         compose: &compose,
         is_for_plan: settings.run.is_for_plan,
+        records_node_inputs,
         assumes_plain_starts: settings.run.assumes_plain_starts,
         clusters: &clusters,
         one_cluster: settings.one_cluster,

@@ -41,10 +41,12 @@ pub struct LoadOptions<'s> {
     pub states: &'s [StateFolder],
     /// Whether two revisions are compared. If so, the model also records how each node is deployed.
     pub is_compared: bool,
-    /// Whether `--strict` applies to any of the files. If so, an example such as `.env.example` does not replace a missing `.env`.
+    /// Whether `--strict` applies to any of the files. If so, an example such as `.env.example` does not replace a missing env file.
     pub is_strict: bool,
-    /// Whether the model is for a plan, which needs everything that reaches a node, including what no rule reads.
+    /// Whether the model is for a plan, which is about what the files will deploy, and so ignores files saved from running nodes.
     pub is_for_plan: bool,
+    /// Whether the model records everything that reaches a node, including what no rule reads, to tell which nodes restart.
+    pub records_node_inputs: bool,
     /// Whether a Compose project gets an extra stage for a bare `docker compose up`, with the values from `.env` and the defaults that
     /// all of its known start commands override.
     pub assumes_plain_starts: bool,

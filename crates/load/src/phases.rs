@@ -3,7 +3,7 @@
 use crate::clients::{application, size_limits, source_files};
 use crate::clusters;
 use crate::compose_starts::{
-    example_variables, project_names, start_environments, unknown_variables, working_directories,
+    fresh_checkouts, project_names, start_environments, unknown_variables, working_directories,
 };
 use crate::diff::{deploy_effects, deploy_routines, hole_sources, node_inputs, saved_state};
 use crate::nodes::container::{self, ContainerResults};
@@ -68,7 +68,7 @@ pub(crate) fn load_view(
         model,
         clusters,
         other_views: Vec::new(),
-        dotenv_alternative: None,
+        example_alternative: None,
     };
     // A saved state may be out of date, so it must not affect how the files are read.
     saved_state::add(&mut loaded, options.states, reader.names.root_cluster_name(), options.earlier);
@@ -216,9 +216,9 @@ fn find_how_nodes_start(
     // The commands that start a project on a host are only known once it has its name.
     start_environments::add_start_environments(reader, model);
     unknown_variables::add_unknown_variables(&reader.sources, model);
-    example_variables::add_example_variables(reader, model);
+    fresh_checkouts::add_fresh_checkouts(reader, model, &found.files);
 
-    if reader.options.is_for_plan {
+    if reader.options.records_node_inputs {
         platform::base_images::collect(reader, model, &found.files);
         // No rule reads the inputs, so files that only this phase opens are not added to the sources.
         node_inputs::collect(reader, model, objects, &found.files);

@@ -2,7 +2,7 @@
 
 use crate::options::LoadOptions;
 use crate::phases::load_view;
-use crate::platform;
+use crate::platform::compose::examples::{self, EnvExamples};
 use crate::select::discover;
 use kraftlint_model::LoadedModel;
 use kraftlint_model::snapshots::nodes::SnapshotView;
@@ -25,42 +25,43 @@ pub fn load(files: &dyn Files, roots: &[String], options: &LoadOptions<'_>) -> L
             loaded.other_views.push((view, load_view(view, files, roots, options)));
         }
     }
-
-    // `.env.example` is not used for a plan, since editing it changes nothing that runs. Nor is it used if there is anything saved from
-    // a running cluster, which is better evidence.
-    if options.is_for_plan || !options.states.is_empty() || !loaded.model.snapshots.files.is_empty() {
-        return loaded;
-    }
-    add_dotenv_examples(loaded, files, roots, options)
+    add_env_examples(loaded, files, roots, options)
 }
 
-/// Loads the files again with the values of an example such as `.env.example`, if that can replace a missing `.env`.
+/// Loads the files again with the values of examples such as `.env.example`, if those can replace missing env files.
 ///
-/// Returns the model to report on, with the other model as its counterpart.
-fn add_dotenv_examples(
-    without_examples: LoadedModel,
+/// Returns the model to report on, with the other model as its alternative.
+fn add_env_examples(
+    mut without_examples: LoadedModel,
     files: &dyn Files,
     roots: &[String],
     options: &LoadOptions<'_>,
 ) -> LoadedModel {
-    let dotenv_examples = platform::compose::dotenv_examples::find(files, &without_examples);
-    if dotenv_examples.is_empty() {
+    let examples = EnvExamples::find(files, &without_examples);
+    examples.mark_missing_values(&mut without_examples);
+    // Anything that was saved from a running cluster is better evidence than an example.
+    let has_saved_files = !options.states.is_empty() || !without_examples.model.snapshots.files.is_empty();
+    if examples.used.is_empty() || has_saved_files {
         return without_examples;
     }
 
     let compose = &mut options.compose.clone();
-    compose.run.dotenv_examples = dotenv_examples;
-    let with_examples = load_view(SnapshotView::Both, files, roots, &LoadOptions { compose, ..*options });
-    if with_examples.model.compose.dotenv_examples.is_empty() {
+    compose.run.env_examples.clone_from(&examples.used);
+    let mut with_examples = load_view(SnapshotView::Both, files, roots, &LoadOptions { compose, ..*options });
+    if with_examples.model.compose.env_examples.is_empty() {
         return without_examples;
     }
+    examples.mark_missing_values(&mut with_examples);
 
-    let needs_real_files = options.is_strict || options.is_compared;
-    let (mut reported, mut counterpart) =
+    // A plan must not take the location of the data from an example. A comparison must see edits of the defaults that
+    // `.env.example` overrides, but has nothing to compare if a node's settings are all in an `env_file`.
+    let needs_real_files =
+        options.is_strict || options.is_for_plan || (options.is_compared && !examples.replaces_service_file);
+    let (mut reported, mut alternative) =
         if needs_real_files { (without_examples, with_examples) } else { (with_examples, without_examples) };
-    for loaded in [&mut reported, &mut counterpart] {
-        platform::compose::dotenv_examples::mark_lines_with_variables(loaded);
+    for loaded in [&mut reported, &mut alternative] {
+        examples::mark_lines_with_variables(loaded);
     }
-    reported.dotenv_alternative = Some(Box::new(counterpart));
+    reported.example_alternative = Some(Box::new(alternative));
     reported
 }

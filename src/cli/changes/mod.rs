@@ -36,7 +36,7 @@ pub(super) fn run(args: &ChangesArgs) -> Result<Outcome, CommandError> {
         return Ok(report_nothing_found(&input, &after.report));
     }
     remove_hidden_hints(args, &input, &mut after);
-    remove_old_errors_of_untouched_clusters(&input, before, &mut after);
+    remove_findings_that_are_not_rolled_out(&input, before, &mut after);
 
     let mut plan = new_plan(args, &input, before, &after);
     let has_news = remarks.has_remark_about_change || !is_empty_plan(&plan);
@@ -89,19 +89,22 @@ fn remove_hidden_hints(args: &ChangesArgs, input: &RunInput, after: &mut Revisio
     }
 }
 
-/// Removes the errors from git-ignored files such as `.env` that both revisions have, unless the change makes them
-/// worse, or touches their cluster and so deploys them.
+/// Removes two kinds of findings, unless the change touches their cluster and so deploys them:
 ///
-/// Such a file has no history, so its errors are reported although they may not be new.
-fn remove_old_errors_of_untouched_clusters(input: &RunInput, before: &Revision, after: &mut Revision) {
+/// - Errors from git-ignored files such as `.env` that both revisions have, and that are no worse. Such a file has no
+///   history, so its errors are reported although they may not be new.
+/// - Findings that need the values of an example such as `.env.example`. Editing an example changes nothing that runs.
+fn remove_findings_that_are_not_rolled_out(input: &RunInput, before: &Revision, after: &mut Revision) {
     let sources = &after.report.sources;
-    let may_be_old = |finding: &mut Diagnostic| {
+    let may_be_old = |finding: &Diagnostic| {
         input.is_error_without_history(finding, sources)
             && input.known.earlier_findings.knows(finding)
             && !finding.has_become_worse()
     };
-    let errors = Vec::from_iter(after.report.diagnostics.extract_if(.., may_be_old));
-    if errors.is_empty() {
+    let diagnostics = &mut after.report.diagnostics;
+    let findings =
+        Vec::from_iter(diagnostics.extract_if(.., |finding| finding.needs_example || may_be_old(finding)));
+    if findings.is_empty() {
         return;
     }
 
@@ -109,8 +112,8 @@ fn remove_old_errors_of_untouched_clusters(input: &RunInput, before: &Revision, 
     for cluster in ChangePlan::new(before, after).clusters.iter().filter(|cluster| cluster.is_touched()) {
         touched_nodes.extend(cluster.nodes.after_change().map(|node| node.name.clone()));
     }
-    let is_rolled_out = |error: &Diagnostic| error.nodes.iter().any(|node| touched_nodes.contains(node));
-    after.report.diagnostics.extend(errors.into_iter().filter(is_rolled_out));
+    let is_rolled_out = |finding: &Diagnostic| finding.nodes.iter().any(|node| touched_nodes.contains(node));
+    after.report.diagnostics.extend(findings.into_iter().filter(is_rolled_out));
 }
 
 /// Returns the plan for the change from `before` to `after`, set up for the output options of this run.

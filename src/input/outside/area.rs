@@ -177,6 +177,7 @@ fn settings_for_all_clusters(settings: &Settings) -> Settings {
     let mut settings = Settings { one_cluster: false, ..settings.clone() };
     settings.run.states.clear();
     settings.run.is_for_plan = false;
+    settings.run.needs_restarts = false;
     settings.compose.files.clear();
     settings.compose.profiles.clear();
     settings.compose.env_files.clear();

@@ -62,8 +62,8 @@ pub(super) struct GapIndex<'r> {
     unrendered_templates: HashMap<String, GapId>,
     /// The first gap for a release of Bitnami's chart without a version.
     unknown_chart_version: Option<GapId>,
-    /// For each line with a variable that a missing `.env` would set, the example file that does set it.
-    dotenv_examples: HashMap<FileLine, &'r str>,
+    /// The gap of each line with a value that is unknown because an env file is missing.
+    missing_env_files: HashMap<FileLine, &'r GapKind>,
     /// The unset variables on which the settings in each file depend.
     variables_by_file: HashMap<FileId, Vec<String>>,
     /// The unset variables in each line.
@@ -81,7 +81,7 @@ impl<'r> GapIndex<'r> {
             by_cluster: HashMap::default(),
             unrendered_templates: HashMap::default(),
             unknown_chart_version: None,
-            dotenv_examples: dotenv_examples_by_line(report),
+            missing_env_files: missing_env_files_by_line(report),
             variables_by_file: HashMap::default(),
             variables_by_line: HashMap::default(),
         };
@@ -240,8 +240,8 @@ impl<'r> GapIndex<'r> {
     /// another cause.
     fn kind_caused_by_variables(&self, kind: &GapKind, span: Span) -> Option<GapKind> {
         let line = self.report.sources.line(span);
-        if let Some(example) = self.dotenv_examples.get(&line) {
-            return Some(GapKind::MissingDotenv((*example).to_owned()));
+        if let Some(&missing_file) = self.missing_env_files.get(&line) {
+            return Some(missing_file.clone());
         }
 
         let in_line = || self.variables_by_line.get(&line);
@@ -276,8 +276,8 @@ pub(super) fn is_about_quorum(check: FoundingCheck) -> bool {
     !matches!(check, FoundingCheck::ClusterId | FoundingCheck::MessageSizes)
 }
 
-fn dotenv_examples_by_line(report: &Report) -> HashMap<FileLine, &str> {
+fn missing_env_files_by_line(report: &Report) -> HashMap<FileLine, &GapKind> {
     let forecasts = report.clusters.iter().flat_map(|cluster| &cluster.forecast);
-    let dotenv_examples = forecasts.flat_map(|forecast| &forecast.set_in_examples);
-    dotenv_examples.map(|(span, file)| (report.sources.line(*span), file.as_str())).collect()
+    let gaps = forecasts.flat_map(|forecast| &forecast.missing_env_files);
+    gaps.map(|(span, kind)| (report.sources.line(*span), kind)).collect()
 }

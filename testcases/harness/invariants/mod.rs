@@ -33,6 +33,7 @@ pub(super) mod pastes;
 mod plan_names;
 mod plan_waits;
 mod portable_checkout;
+pub(super) mod pull_requests;
 mod repeated_edits;
 mod reversed_nodes;
 mod saved_twins;
@@ -76,6 +77,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     trials.extend(file_order::trials(subjects));
     trials.extend(reversed_nodes::trials(subjects));
     trials.extend(own_output::trials(cases, subjects));
+    trials.extend(pull_requests::trials(cases));
     trials.extend(plan_waits::trials(subjects));
     trials.extend(repeated_edits::trials(subjects));
     trials.extend(sample::of(called_scripts::trials()));

@@ -3,7 +3,7 @@
 use libtest_mimic::Trial;
 use serde_json::Value;
 
-use crate::harness::support::{Complaints, run, scratch, trial};
+use crate::harness::support::{Complaints, case, run, scratch, trial};
 
 /// The words in capitals are replaced.
 const COMPOSE: &str = "name: PROJECT
@@ -70,6 +70,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("data_locations::the variables change", variables_change),
         trial("data_locations::the working directory is unknown", working_directory),
         trial("data_locations::the advice restores the old folder", advice),
+        trial("data_locations::a used volume keeps its owner at another path", used_volume_keeps_owner),
     ]
 }
 
@@ -204,6 +205,13 @@ fn mount(source: &str) -> Files {
 
 fn log_dirs(directory: &str) -> Files {
     compose(&[("DIRECTORY", directory)])
+}
+
+fn used_volume_keeps_owner(c: &mut Complaints) {
+    let folder = case::copy_of("testcases/rules/KL306-unwritable-data-directory/volume-in-use");
+    let ran = run::run(&folder, &["changes", "--isolated", "--before", "before", "after"]);
+    c.equal("exit code", &0, &ran.code);
+    c.lacks(&ran.out, &["KL306"]);
 }
 
 fn volume(declaration: &str) -> Files {

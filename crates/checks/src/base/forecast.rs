@@ -48,8 +48,8 @@ pub struct Forecast {
     pub are_all_newer: bool,
     /// The Kubernetes operator that manages the quorum, if there is one.
     pub operator: Option<&'static str>,
-    /// The locations of variables that are unset because `.env` is missing, each with the example file that sets it.
-    pub set_in_examples: Vec<(Span, String)>,
+    /// The locations of values that are unknown because an env file with an example is missing, each with that gap.
+    pub missing_env_files: Vec<(Span, GapKind)>,
 }
 
 /// The message of a finding, kept so that the summary can quote it.

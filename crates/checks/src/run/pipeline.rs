@@ -16,7 +16,7 @@ use super::suppress::choose::{ChosenFindings, choose_findings, drop_accepted};
 use super::table::CHECKS;
 use super::verdict;
 use super::verdict::link_summary::LinkSummary;
-use super::what_if::dotenv_examples::{self, OtherRun};
+use super::what_if::env_examples::{self, OtherRun};
 use super::what_if::{assumed_images, files_in_doubt, guessed_joins, saved_files};
 use crate::base::context::Context;
 use crate::base::context::problem_counts::ProblemCounts;
@@ -44,8 +44,8 @@ pub fn examine(loaded: LoadedModel, settings: &Settings) -> (Report, Model, Prob
 /// Runs every rule on a loaded model. Given the revision `before` a change, also reports what the change does to the
 /// running clusters.
 pub fn examine_since(before: Option<&Revision>, mut loaded: LoadedModel, settings: &Settings) -> Revision {
-    // If `.env` is missing but `.env.example` exists, the files were loaded both with and without the example.
-    let alternative = loaded.dotenv_alternative.take().map(|model| Run::start(before, *model, settings));
+    // If a missing env file has an example such as `.env.example`, the files were loaded both with and without the example.
+    let alternative = loaded.example_alternative.take().map(|model| Run::start(before, *model, settings));
     let mut run = Run::start(before, loaded, settings);
     // While this guard lives, the names of nodes in messages are marked, so that printing can shorten them.
     let _marking = marking();
@@ -53,7 +53,7 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: LoadedModel, setting
     if let Some(mut alternative) = alternative {
         alternative.assess();
         let alternative = OtherRun { loaded: alternative.loaded, findings: alternative.findings };
-        dotenv_examples::merge(&mut run.findings, &mut run.loaded, alternative, settings);
+        env_examples::merge(&mut run.findings, &mut run.loaded, alternative, settings);
     }
 
     let change_findings = run.check_change(&mut assessment.health);
@@ -131,7 +131,8 @@ impl<'r> Run<'r> {
         let mut findings = dispatch::run_change_checks(&CHECKS, before, loaded, health, settings);
         leave_to_strimzi(&mut findings, &loaded.model, &loaded.clusters);
         files_in_doubt::lower_changes_of_unused_files(&mut findings, &loaded.model);
-        provisional::lower_provisional_changes(&mut findings, &loaded.model, &loaded.sources);
+        env_examples::changes::lower_example_changes(&mut findings, &before.model, loaded);
+        provisional::lower_provisional_changes(&mut findings, &loaded.model);
         plain_starts::lower_changes_of_plain_starts(&mut findings, &Context::new(loaded, settings));
         health.record_changed_ids(&findings, &loaded.model);
         findings
@@ -184,10 +185,11 @@ impl<'r> Run<'r> {
     fn reduce_noise(&mut self) {
         let Run { findings, loaded, settings, .. } = self;
         let cx = Context::new(loaded, settings);
+        env_examples::apply_ceilings(findings);
         garbled::mark_typos(findings, &cx);
         harmless::lower(findings, &cx, &loaded.clusters);
         dotenv_placeholders::merge_errors(findings, &cx);
-        dotenv_examples::ask_for_real_files(findings, cx.model, cx.sources);
+        env_examples::ask_for_real_files(findings, cx.model, cx.sources);
         severity_by_doubt::explain_warnings(findings);
     }
 
@@ -215,7 +217,7 @@ impl<'r> Run<'r> {
 
         let ChosenFindings { mut shown, suppressed, switched_off } =
             choose_findings(self.findings, self.before, &mut self.loaded, self.settings);
-        dotenv_examples::drop_fixes(&mut shown, &self.loaded.model);
+        env_examples::drop_fixes(&mut shown, &self.loaded.model);
 
         let LoadedModel { sources, notes, comments, model, clusters, .. } = self.loaded;
         let report = Report {

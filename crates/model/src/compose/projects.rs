@@ -5,7 +5,7 @@ use super::project_name::ProjectName;
 use super::stage::Stages;
 use super::unknown_variable::UnknownVariable;
 use crate::scripts::files::ComposeUpCall;
-use crate::table::DeploymentRef;
+use crate::{DeploymentRef, ProcessRef};
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Span};
 
@@ -20,12 +20,36 @@ pub struct ComposeFacts {
     pub launches: HashMap<DeploymentRef, ProjectLaunch>,
     /// The name under which each Compose project runs.
     pub project_names: HashMap<DeploymentRef, ProjectName>,
-    /// The examples that were read in place of a missing `.env`.
-    pub dotenv_examples: HashSet<FileId>,
-    /// Whether some values in `dotenv_examples` are treated as unknown, because each host is meant to fill in its own.
+    /// The services with an `env_file` that look like nodes, even if that file is needed to be sure.
+    pub likely_nodes_with_env_file: Vec<ProcessRef>,
+    /// The examples that were read in place of a missing env file, each with the path of that file.
+    pub env_examples: HashMap<FileId, String>,
+    /// Whether some values in `env_examples` are treated as unknown, because each host is meant to fill in its own.
     pub has_unknown_example_values: bool,
-    /// The lines of compose files that use a variable. Only collected if there are `dotenv_examples`.
+    /// The lines of compose files that use a variable. Only collected if the run uses an example.
     pub lines_with_variables: HashSet<(FileId, usize)>,
+    /// The GitHub jobs that certainly start a project without its missing env file. Only collected if that has an example.
+    pub fresh_checkouts: Vec<FreshCheckout>,
     /// The variables without a known value, by the spans that use them in a node id, a cluster id or a list of controllers.
     pub unknown_variables: HashMap<Span, UnknownVariable>,
+}
+
+/// An env file that does not exist, but has an example.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MissingEnvFile {
+    /// The path of the missing file.
+    pub path: String,
+    /// The path of the example.
+    pub example: String,
+}
+
+/// A start of a Compose project in a new checkout, which has no untracked files such as `.env`.
+#[derive(Debug)]
+pub struct FreshCheckout {
+    /// The project that is started.
+    pub project: DeploymentRef,
+    /// The `docker compose up` command.
+    pub command: Span,
+    /// The lines of the project's compose files with variables that the job does not supply.
+    pub lines: HashSet<(FileId, usize)>,
 }

@@ -9,7 +9,9 @@ use crate::clients::application::OutgoingRequests;
 use kraftlint_knowledge::image::dockerfile::{self, BuiltImage};
 use kraftlint_knowledge::script::{self, ScramUser, Script};
 use kraftlint_reading::compose::{HealthLimits, ServiceBuild, ServiceDependency};
-use kraftlint_reading::container::{CommandWords, ContainerSwitches, Mount, OtherOption, Variable};
+use kraftlint_reading::container::{
+    CommandWords, ContainerSwitches, ENV_FILE_OPTION_NAME, Mount, OtherOption, Variable,
+};
 use kraftlint_reading::gap::InputGap;
 use kraftlint_reading::source::FileId;
 use kraftlint_reading::text::Text;
@@ -86,6 +88,11 @@ pub struct Process {
 }
 
 impl Process {
+    /// Returns the entries of the container's `env_file`.
+    pub fn env_file_options(&self) -> impl Iterator<Item = &OtherOption> {
+        self.other_options.iter().filter(|option| option.name == ENV_FILE_OPTION_NAME)
+    }
+
     /// Creates a process that has no image, command or options yet.
     pub fn named(name: Text, file: FileId, instance: Arc<Instance>, phase: ProcessPhase) -> Process {
         Process {

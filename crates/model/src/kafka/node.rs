@@ -8,6 +8,7 @@ use std::sync::{Arc, OnceLock};
 use super::jaas_file::JaasFile;
 use super::meta_properties::MetaProperties;
 use super::release_evidence::ReleaseEvidence;
+use crate::compose::projects::MissingEnvFile;
 use crate::deployments::entrypoint::ImageEntrypoint;
 use crate::deployments::host::{ConfigPathMismatch, Host, HostNumbering, InitialClusterId};
 use crate::diff::deploy_effects::DeployEffects;
@@ -144,8 +145,8 @@ pub struct Node {
     pub mounted_by_voters: Vec<i32>,
     /// Set if the node's template numbers the hosts of one group twice: for the node ids and for the voters.
     pub numbering: Option<HostNumbering>,
-    /// The places where the node uses a variable that has no value because `.env` is missing, each with the example file that sets it.
-    pub variables_set_in_examples: Vec<(Span, String)>,
+    /// The places where the node uses a value that is unknown until an env file has been created from its example.
+    pub values_in_missing_env_files: Vec<(Span, MissingEnvFile)>,
     /// What scripts probably do on the node's machine.
     pub machine_setup: MachineSetup,
     /// The side effects of deploying and starting the node.
@@ -212,7 +213,7 @@ impl Node {
             is_beside_jaas_file: false,
             mounted_by_voters: Vec::new(),
             numbering: None,
-            variables_set_in_examples: Vec::new(),
+            values_in_missing_env_files: Vec::new(),
             machine_setup: MachineSetup::default(),
             deploy_effects: DeployEffects::default(),
             base_images: Vec::new(),

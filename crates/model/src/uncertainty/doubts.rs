@@ -153,8 +153,6 @@ pub enum DoubtedClaim {
     AsWritten,
     /// Someone uses this value, although each known command replaces it.
     ReplacedValueIsUsed,
-    /// A value in an example env file is meant literally, and is not a placeholder.
-    ExampleIsLiteral,
     /// The node gets the files that it was loaded with. The files are certainly meant for some node.
     NodeGetsFiles,
     /// An excerpt of a property file next to containers has all settings of a node. Findings that span several files do not depend on

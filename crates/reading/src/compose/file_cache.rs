@@ -2,16 +2,19 @@
 
 use std::rc::Rc;
 
-use super::options::ProjectView;
+use super::options::{EnvExample, ProjectView};
 use super::parsed::ParsedComposeFile;
 use crate::dotenv::{self, Dotenv};
-use crate::hash::HashSet;
+use crate::hash::{HashMap, HashSet};
 use crate::source::{self, FileId, Files, ReadError, Sources, Span};
+use crate::text::Text;
 
 /// Reads each file once per run, and keeps its parsed form. A YAML tree can be dropped to save memory.
 pub(super) struct ComposeFileCache<'a> {
     files: &'a dyn Files,
     pub(super) sources: &'a mut Sources,
+    /// The examples of missing env files, by the path of the missing file.
+    examples: &'a HashMap<String, EnvExample>,
     view: ProjectView,
     compose_files: ParsedFiles<ParsedComposeFile>,
     env_files: ParsedFiles<Dotenv>,
@@ -28,11 +31,13 @@ impl<'a> ComposeFileCache<'a> {
     pub(super) fn new(
         files: &'a dyn Files,
         sources: &'a mut Sources,
+        examples: &'a HashMap<String, EnvExample>,
         view: ProjectView,
     ) -> ComposeFileCache<'a> {
         ComposeFileCache {
             files,
             sources,
+            examples,
             view,
             compose_files: ParsedFiles::new(),
             env_files: ParsedFiles::new(),
@@ -97,12 +102,37 @@ impl<'a> ComposeFileCache<'a> {
         cache.insert(file, parsed)
     }
 
+    /// Reads the example for the missing env file at `path`, if there is one. Its unknown and unset values are holes.
+    pub(super) fn example_for(&mut self, path: &str) -> Option<ParsedExample<'a>> {
+        let usage = self.examples.get(path)?;
+        let file = self.open(&usage.path).ok()?;
+        self.record_use(file, "example of a missing env file");
+
+        let mut dotenv = Rc::unwrap_or_clone(self.dotenv(file, EnvFileFormat::Dotenv));
+        for entry in &mut dotenv.entries {
+            let name = entry.key.as_str();
+            if let Some(value) = &mut entry.value
+                && (usage.unknown.contains(name) || usage.unset.contains(name))
+            {
+                value.text = Text::hole(value.text.place());
+            }
+        }
+        Some(ParsedExample { file, dotenv, usage })
+    }
+
     /// Records that a file was read in a `role`, such as `"compose file"`.
     pub(super) fn record_use(&mut self, file: FileId, role: &'static str) {
         if self.recorded_uses.insert((file, role)) {
             self.file_uses.push((file, role));
         }
     }
+}
+
+/// An example that stands in for a missing env file. Its problems are not reported, because Compose never reads it.
+pub(super) struct ParsedExample<'a> {
+    pub(super) file: FileId,
+    pub(super) dotenv: Dotenv,
+    pub(super) usage: &'a EnvExample,
 }
 
 /// How the lines of an env file are parsed.

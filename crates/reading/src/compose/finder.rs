@@ -58,7 +58,7 @@ impl<'a> ProjectFinder<'a> {
         view: ProjectView,
     ) -> ProjectFinder<'a> {
         ProjectFinder {
-            file_cache: ComposeFileCache::new(files, sources, view),
+            file_cache: ComposeFileCache::new(files, sources, &options.run.env_examples, view),
             files,
             options,
             view,
@@ -127,7 +127,7 @@ impl<'a> ProjectFinder<'a> {
         spec.start_folder.is_some()
             || !spec.env_files.is_empty()
             || !self.files.lacks(&spec.folder, &[".env"])
-            || self.options.run.dotenv_examples.contains_key(&spec.folder)
+            || self.options.run.env_examples.contains_key(&path::child(&spec.folder, ".env"))
     }
 
     /// Opens the compose files at `paths`, and returns the specification of a project in the folder of the first one.

@@ -89,7 +89,7 @@ pub use command_line::{CommandLine, parse_stack_deploy};
 pub use commands::{ComposeCommand, PlainAssignment, sets_project_directory};
 pub use consistency::{MODE_WITH_NETWORKS, NAME_WITH_REPLICAS};
 pub use mount_syntax::parse_short_mount;
-pub use options::{DotenvExample, Options, ProjectFiles, RunOptions};
+pub use options::{EnvExample, Options, ProjectFiles, RunOptions};
 pub use port_syntax::parse_short_ports;
 pub use problem::{ComposeProblem, WindowsPath};
 pub use project::{

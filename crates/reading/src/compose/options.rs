@@ -40,16 +40,16 @@ pub struct RunOptions {
     /// Whether two revisions are compared. A `docker compose` command that is only mentioned in a sentence is then also
     /// treated as a way to start a project, because someone may have data in its containers.
     pub is_compared: bool,
-    /// The file to read in place of a missing `.env`, by folder.
-    pub dotenv_examples: HashMap<String, DotenvExample>,
+    /// The examples to read in place of missing env files, by the path of the missing file.
+    pub env_examples: HashMap<String, EnvExample>,
 }
 
-/// A file such as `.env.example` that stands in for a missing `.env`.
+/// A file such as `.env.example` that stands in for a missing `.env` or `env_file`.
 #[derive(Debug, Clone)]
-pub struct DotenvExample {
+pub struct EnvExample {
     /// The path of the example.
     pub path: String,
-    /// The variables whose lines are skipped, so that a default applies.
+    /// The variables without a usable value. A default in a compose file still applies, and a container gets an unknown value.
     pub unset: HashSet<String>,
     /// The variables that are set, but probably to another value in the real file.
     pub unknown: HashSet<String>,

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use super::file_cache::{ComposeFileCache, EnvFileFormat};
-use super::options::{DotenvExample, Options, ProjectSpec, ProjectView};
+use super::file_cache::{ComposeFileCache, EnvFileFormat, ParsedExample};
+use super::options::{Options, ProjectSpec, ProjectView};
 use super::problem::{ComposeProblem, ComposeProblems};
 use super::variables::ComposeVariables;
 use crate::source::{FileId, ReadError, Span, path};
@@ -59,7 +59,7 @@ pub(super) fn read_project_variables(
     let is_explicit = matches!(selection, EnvFileSelection::Explicit(_));
     match selection {
         EnvFileSelection::Explicit(paths) => reader.read_explicit_files(paths),
-        EnvFileSelection::Default => reader.read_default_file(&spec.folder, options),
+        EnvFileSelection::Default => reader.read_default_file(&spec.folder),
         EnvFileSelection::Disabled | EnvFileSelection::SkipProjectDotenv => {}
     }
     reader.variables.names_with_unknown_value.extend(spec.unknown_variables.iter().cloned());
@@ -126,14 +126,14 @@ impl ProjectEnvReader<'_, '_> {
         }
     }
 
-    /// Reads the `.env` of `folder` or, if there is none, the example that `options` has for it.
-    fn read_default_file(&mut self, folder: &str, options: &Options) {
+    /// Reads the `.env` of `folder` or, if there is none, its example.
+    fn read_default_file(&mut self, folder: &str) {
         let path = path::child(folder, ".env");
         match self.read_file(&path) {
             Ok(()) => {}
             // Compose also ignores a directory called `.env`.
             Err(ReadError::Missing | ReadError::Directory) => {
-                if let Some(example) = options.run.dotenv_examples.get(folder) {
+                if let Some(example) = self.file_cache.example_for(&path) {
                     self.read_example(example);
                 }
             }
@@ -141,21 +141,9 @@ impl ProjectEnvReader<'_, '_> {
         }
     }
 
-    /// Reads a file such as `.env.example`. Its problems are not reported, because Compose never reads it.
-    fn read_example(&mut self, example: &DotenvExample) {
-        let Ok(file) = self.file_cache.open(&example.path) else { return };
-        self.file_cache.record_use(file, "example of a missing .env");
+    fn read_example(&mut self, ParsedExample { file, dotenv: mut parsed, usage }: ParsedExample<'_>) {
         self.files.push(file);
-
-        let mut parsed = Rc::unwrap_or_clone(self.file_cache.dotenv(file, EnvFileFormat::Dotenv));
-        parsed.entries.retain(|entry| !example.unset.contains(entry.key.as_str()));
-        for entry in &mut parsed.entries {
-            if example.unknown.contains(entry.key.as_str())
-                && let Some(value) = &mut entry.value
-            {
-                value.text = Text::hole(value.text.place());
-            }
-        }
+        parsed.entries.retain(|entry| !usage.unset.contains(entry.key.as_str()));
 
         let variables = &mut self.variables;
         let outer = variables.outer();

@@ -120,6 +120,9 @@ pub struct Diagnostic {
     pub gap: Option<gap::GapKind>,
     /// Whether the finding had a fix that cannot be written where its file came from.
     pub is_fix_withheld: bool,
+    /// Whether the finding needs the values of an example such as `.env.example`, which the report's model lacks.
+    #[doc(hidden)]
+    pub needs_example: bool,
     /// The command-line options that the advice mentions.
     pub(crate) mentioned_options: Vec<ProgramOption>,
     /// The spans of the related labels that only show where a value comes from, such as the use of a variable.
@@ -166,6 +169,7 @@ impl Diagnostic {
             variable_use: None,
             gap: None,
             is_fix_withheld: false,
+            needs_example: false,
             mentioned_options: Vec::new(),
             origin_spans: HashSet::default(),
             workloads: Vec::new(),

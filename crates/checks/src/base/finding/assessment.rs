@@ -1,7 +1,7 @@
 //! How certain a finding is, and how it relates to the other findings.
 
 use super::{Blame, Finding};
-use crate::base::diagnostic::Code;
+use crate::base::diagnostic::{Code, Severity};
 use kraftlint_knowledge::kafka::version::VersionSet;
 use kraftlint_model::NodeRef;
 use kraftlint_reading::source::Span;
@@ -35,6 +35,11 @@ pub(crate) struct Assessment {
     pub(crate) holds_without_unused_files: bool,
     /// Whether the problem remains if the nodes that were grouped by a guess are separate clusters.
     pub(crate) holds_without_guessed_grouping: bool,
+    /// The highest severity of a finding that only exists with the values of an example such as `.env.example`. It
+    /// applies once the verdict is known.
+    pub(crate) example_ceiling: Option<Severity>,
+    /// Whether the finding was added from the run with an example's values, to a report on the files without them.
+    pub(crate) needs_example: bool,
     /// Whether the change has made this problem, or the verdict on its cluster, worse. See `run/passes/worsened.rs`.
     pub(crate) is_worsened: bool,
 }

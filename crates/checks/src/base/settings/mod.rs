@@ -142,8 +142,10 @@ pub struct RunState {
     pub assumes_plain_starts: bool,
     /// Whether two revisions are compared.
     pub is_compared: bool,
-    /// Whether the model also records the inputs of a node that no rule reads, to tell which nodes a change restarts.
+    /// Whether the run is for a plan, as in `kraftlint changes`. Unlike a check, a plan need not agree with a plain run.
     pub is_for_plan: bool,
+    /// Whether a check must know which nodes a change restarts. A plan always knows that.
+    pub needs_restarts: bool,
     /// The source files that git knows to be the same in both revisions.
     pub unchanged: Arc<UnchangedFiles>,
     /// What is known from another revision.

@@ -6,6 +6,7 @@
 use super::config_form::ConfigForm;
 use crate::base::platform::operators::operator_chooses_image;
 use crate::base::prelude::*;
+use kraftlint_model::compose::projects::MissingEnvFile;
 use kraftlint_model::{BitnamiRelease, MissingReleaseInput};
 use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::gap::{GapCause, InputGap};
@@ -159,6 +160,14 @@ pub(crate) fn for_input_gap(gap: &InputGap) -> GapKind {
 /// Returns the kind for a file that does not exist. An absolute path is on a host, so the user is not asked to add it.
 pub(crate) fn for_missing_file(file: &str) -> GapKind {
     if path::is_absolute(file) { GapKind::SettingsElsewhere } else { GapKind::MissingFile(file.to_owned()) }
+}
+
+/// Returns the kind for an env file that has yet to be created from its example.
+pub(crate) fn for_missing_env_file(file: &MissingEnvFile) -> GapKind {
+    match path::file_name(&file.path) {
+        ".env" => GapKind::MissingDotenv(file.example.clone()),
+        _ => for_missing_file(&file.path),
+    }
 }
 
 /// Returns the kind for a release of Bitnami's chart without an exact version.

@@ -21,7 +21,7 @@
 //! 1. `refusal::merge_release_findings` merges the findings for several Kafka releases, so that later passes see each
 //!    problem once.
 //! 2. Findings marked `is_unreported` are dropped. They are never shown, so they must not hide others.
-//! 3. `kept_volumes::forget_owners` drops findings before they can be blamed on a value.
+//! 3. In a plan, `kept_volumes::forget_owners` drops findings before they can be blamed on a value.
 //! 4. `blame::assign` points findings at the wrong value. Later passes look at that value, and add to its advice.
 //! 5. `parked::lower` lowers findings about workloads with 0 replicas, before they can count against the six checks.
 //! 6. `UnparsedFiles::drop_dependent_findings` drops what depends on a file with a syntax error. The failures of the
@@ -35,14 +35,14 @@
 //! # After the assessment
 //!
 //! 1. `files_in_doubt::separate_findings` repeats the assessment without the property files that may be unused.
-//! 2. `dotenv_examples::merge` compares the assessed findings with and without the example of a missing `.env`.
+//! 2. `env_examples::merge` compares the assessed findings with and without the example of a missing env file.
 //! 3. `saved_files::check_other_views` and `dispatch::run_state_checks` add findings, too late to hide any others.
 //! 4. `answers::answer_all_clusters` adds findings that explain why one of the six checks has no result, given all
 //!    findings so far.
 //! 5. `nodes_at_fault::mark_compared_nodes` marks the nodes that are not at fault. The verdict is computed next.
-//! 6. `garbled::mark_typos`, `harmless::lower` and `dotenv_placeholders::merge_errors` hide, raise, lower and merge
-//!    findings. They follow the verdict, which must see each problem in full.
-//! 7. `dotenv_examples::ask_for_real_files` rewords findings about unread input, including those from step 4.
+//! 6. `env_examples::apply_ceilings`, `garbled::mark_typos`, `harmless::lower` and `dotenv_placeholders::merge_errors`
+//!    lower, hide, raise and merge findings. They follow the verdict, which must see each problem in full.
+//! 7. `env_examples::ask_for_real_files` rewords findings about unread input, including those from step 4.
 //! 8. `severity_by_doubt::explain_warnings` extends the help text of the findings that are still warnings.
 //! 9. `cluster_id_changed::advise_earlier_id` and `erases_data::command::hide_duplicate_script_findings` reword and
 //!    hide findings, given the findings about a change. Those are added to the others here.
@@ -59,8 +59,8 @@
 //! 1. `unproven::drop_or_lower` and `catching_up::lower` run for each cluster, because they need its old and new nodes.
 //! 2. `safeguard::make_steps_safe` rewords the help texts of the remaining findings.
 //! 3. `leave_to_strimzi` drops findings about what the operator handles.
-//! 4. `lower_changes_of_unused_files`, `lower_provisional_changes` and `lower_changes_of_plain_starts` drop and lower
-//!    findings. The plan and the verdict use the result.
+//! 4. `lower_changes_of_unused_files`, `lower_example_changes`, `lower_provisional_changes` and
+//!    `lower_changes_of_plain_starts` drop and lower findings. The plan and the verdict use the result.
 //! 5. `deletions::point_at_earlier_files` locates deleted lines. `consequences::mark` then hides consequences. It needs
 //!    those locations, and the final severities.
 
@@ -96,7 +96,8 @@ pub(crate) fn assess(
 ) -> AssessmentResults {
     refusal::merge_release_findings(findings, cx.model);
     findings.retain(|finding| !finding.assessment.is_unreported);
-    if let Some(before) = before {
+    // A check keeps these findings, because a plain run on the new files has them too.
+    if let Some(before) = before.filter(|_| cx.settings.run.is_for_plan) {
         kept_volumes::forget_owners(findings, before, cx.model);
     }
 

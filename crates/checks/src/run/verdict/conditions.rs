@@ -23,9 +23,7 @@ pub(super) fn conditions_of_success(roster: &ClusterRoster<'_>, answers: &[Answe
     if processes.any(|process| process.build_source == BuildSource::Guessed) {
         conditions.push("the image is built from the Dockerfile that copies the property files");
     }
-    if roster.nodes.iter().any(|node| uses_dotenv_example(model, node)) {
-        conditions.push("the missing .env has the same values as its example");
-    }
+    conditions.extend(example_condition(roster));
     if roster.nodes.iter().any(|node| node.has_guarded_start) {
         conditions.push("the condition that guards the start script is true");
     }
@@ -54,13 +52,22 @@ pub(super) fn conditions_of_success(roster: &ClusterRoster<'_>, answers: &[Answe
     conditions
 }
 
-/// Returns `true` if a setting, a variable or the image of `node` has a value from a file such as `.env.example`.
-fn uses_dotenv_example(model: &Model, node: &Node) -> bool {
-    let examples = &model.compose.dotenv_examples;
-    let Some(process) = model.process_of(node).filter(|_| !examples.is_empty()) else { return false };
+/// Returns the assumption about a missing env file, if a node has a value from an example such as `.env.example`.
+pub(super) fn example_condition(roster: &ClusterRoster<'_>) -> Option<&'static str> {
+    let real_path = roster.nodes.iter().find_map(|node| file_replaced_by_example(roster.cx.model, node))?;
+    Some(match path::file_name(real_path) {
+        ".env" => "the missing .env has the same values as its example",
+        _ => "the missing env file has the same values as its example",
+    })
+}
+
+/// Returns the path of a missing env file whose example gives `node` a setting, a variable or its image.
+fn file_replaced_by_example<'m>(model: &'m Model, node: &Node) -> Option<&'m String> {
+    let examples = &model.compose.env_examples;
+    let process = model.process_of(node).filter(|_| !examples.is_empty())?;
     let settings = node.settings.iter().map(|setting| &setting.value);
     let values = settings.chain(process.variable_values()).chain(&process.image);
-    values.flat_map(|value| value.slice().spans()).any(|span| examples.contains(&span.file))
+    values.flat_map(|value| value.slice().spans()).find_map(|span| examples.get(&span.file))
 }
 
 /// Returns how a dynamic quorum must have been formatted. Returns `None` if a controller may have static voters, or if

@@ -9,6 +9,7 @@ use super::{conditions, fate};
 use crate::base::platform::operators::quorum_operator_name;
 use crate::base::prelude::*;
 use crate::base::report::{Answer, ClusterFate, Forecast};
+use crate::base::wording::gap_kinds::for_missing_env_file;
 use crate::run::report::print::quotes;
 use kraftlint_knowledge::kafka::newer::NewerRelease;
 
@@ -32,9 +33,10 @@ pub(super) fn build_forecast(
         ClusterFate::Forms | ClusterFate::NeedsImage => {
             (conditions::unchecked_requirements(roster), conditions::conditions_of_success(roster, answers))
         }
-        _ => (Vec::new(), Vec::from_iter(condition_of_failure(fate, faults))),
+        _ => (Vec::new(), Vec::from_iter(condition_of_failure(roster, fate, faults))),
     };
     let nodes = &roster.nodes;
+    let missing_values = nodes.iter().flat_map(|node| &node.values_in_missing_env_files);
     Forecast {
         fate,
         reason,
@@ -51,7 +53,7 @@ pub(super) fn build_forecast(
         newer_releases: newer_releases(roster),
         are_all_newer: nodes.iter().all(|node| node.newer_release().is_some()),
         operator: nodes.first().and_then(|node| quorum_operator_name(node)),
-        set_in_examples: nodes.iter().flat_map(|node| &node.variables_set_in_examples).cloned().collect(),
+        missing_env_files: missing_values.map(|(span, file)| (*span, for_missing_env_file(file))).collect(),
     }
 }
 
@@ -66,9 +68,17 @@ fn deciding_fault<'f, 'm>(fate: ClusterFate, faults: &'f [VerdictFault<'m>]) -> 
     }
 }
 
-/// Returns the assumption shared by all errors that keep the cluster from forming. Returns `None` if they share none,
-/// or if `fate` is not a certain failure to form.
-fn condition_of_failure(fate: ClusterFate, faults: &[VerdictFault<'_>]) -> Option<&'static str> {
+/// Returns the assumption on which a bad `fate` depends: the values of an example that causes one of the `faults`, or
+/// else the assumption shared by all errors that certainly keep the cluster from forming.
+fn condition_of_failure(
+    roster: &ClusterRoster<'_>,
+    fate: ClusterFate,
+    faults: &[VerdictFault<'_>],
+) -> Option<&'static str> {
+    let has_example_fault = faults.iter().any(|fault| fault.finding.assessment.example_ceiling.is_some());
+    if has_example_fault && !matches!(fate, ClusterFate::Unknown | ClusterFate::ZooKeeper) {
+        return conditions::example_condition(roster);
+    }
     if !matches!(fate, ClusterFate::Fails | ClusterFate::Partly | ClusterFate::PartlyAtBest) {
         return None;
     }

@@ -15,7 +15,8 @@ pub(super) fn add_hindrances(
     roster: &ClusterRoster<'_>,
     faults: &[VerdictFault<'_>],
 ) {
-    for fault in faults {
+    // An example does not show whether the running nodes have the problem.
+    for fault in faults.iter().filter(|fault| !fault.finding.assessment.needs_example) {
         let Some(ability) = lost_ability(roster, fault) else { continue };
         for node in hindered_nodes(roster, fault) {
             *hindrances.entry(node).or_default().entry((ability, fault.finding.code)).or_default() += 1;

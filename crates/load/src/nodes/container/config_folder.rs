@@ -51,11 +51,7 @@ pub(super) fn assume_no_file(reader: &mut Reader<'_>, node: &mut Node, mount: &M
     let assumption = format!(
         "kraftlint assumes that {folder} has no server.properties; with one, the image ignores these variables."
     );
-    reader.assumed.provisional.entry(process).or_default().push(ProvisionalSettings {
-        file: None,
-        place,
-        assumption,
-    });
+    reader.assumed.provisional.insert(process, ProvisionalSettings { place, assumption });
 }
 
 /// Returns what messages call the source of `mount`, or `None` if it is neither a bind mount nor a named volume.

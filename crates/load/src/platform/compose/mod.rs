@@ -2,13 +2,10 @@
 //!
 //! `kraftlint_reading::compose` lists those ways. This module decides which of them are stages, and which are hosts of one cluster.
 
-pub(crate) mod dotenv_examples;
 mod earlier;
-mod env_examples;
-mod example_values;
+pub(crate) mod examples;
 mod extended;
 mod families;
-mod host_identities;
 mod hosts;
 mod nodes;
 mod peers;
@@ -25,12 +22,12 @@ use std::sync::Arc;
 
 use super::docker;
 use crate::shared::prelude::*;
-use env_examples::EnvExamples;
 use kraftlint_model::compose::stage::Stage;
 use kraftlint_model::{DeploymentRef, Platform};
 use kraftlint_reading::compose::{
     self, ComposeCommand, ComposeProblem, ComposeProject, ComposeStarts, StartKnowledge,
 };
+use kraftlint_reading::container::ENV_FILE_OPTION_NAME;
 use kraftlint_reading::source::ReadError;
 use kraftlint_reading::text::HOLE;
 
@@ -91,16 +88,18 @@ pub(super) fn add_deployments(reader: &mut Reader<'_>, model: &mut Model, mut pr
     model.compose.stages.replaced_values = plain_starts::add_plain_starts(reader, &mut projects);
     peers::add_missing_stages(reader, &mut projects);
 
-    let examples = EnvExamples::for_projects(reader, projects.iter().map(|started| &started.project));
-    for example in reader.options.compose.run.dotenv_examples.values() {
-        model.compose.dotenv_examples.extend(reader.sources.find(&example.path));
+    for (real_path, example) in &reader.options.compose.run.env_examples {
+        model
+            .compose
+            .env_examples
+            .extend(reader.sources.find(&example.path).map(|file| (file, real_path.clone())));
         model.compose.has_unknown_example_values |= !example.unknown.is_empty();
     }
 
     let mut first_by_family = HashMap::default();
     model.deployments.reserve(projects.len());
     for started in projects {
-        add_deployment(reader, model, started, &examples, &mut first_by_family);
+        add_deployment(reader, model, started, &mut first_by_family);
     }
 }
 
@@ -109,7 +108,6 @@ fn add_deployment(
     reader: &mut Reader<'_>,
     model: &mut Model,
     started: StartedProject,
-    examples: &EnvExamples,
     first_by_family: &mut HashMap<usize, DeploymentRef>,
 ) {
     let deployment = model.deployments.next();
@@ -120,8 +118,14 @@ fn add_deployment(
     }
 
     let StartedProject { mut project, starts, stage, family, host, earlier, .. } = started;
-    examples.add_to_project(reader, &mut project, deployment);
     blame_missing_env_file(&mut project, &starts);
+    for (process, service) in project.services.iter_mut().enumerate() {
+        let has_env_file = service.other_options.iter().any(|option| option.name == ENV_FILE_OPTION_NAME);
+        if has_env_file && nodes::looks_like_node(service) {
+            examples::add_unknown_roles(reader.files, service);
+            model.compose.likely_nodes_with_env_file.push(ProcessRef { deployment, process });
+        }
+    }
 
     if let Some(stage) = stage {
         let first_project = *first_by_family.entry(family).or_insert(deployment);

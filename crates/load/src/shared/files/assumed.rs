@@ -2,7 +2,7 @@
 
 use kraftlint_model::ProcessRef;
 use kraftlint_reading::hash::{HashMap, HashSet};
-use kraftlint_reading::source::{FileId, Span};
+use kraftlint_reading::source::Span;
 
 /// The assumptions made so far.
 #[derive(Default)]
@@ -18,14 +18,12 @@ pub(crate) struct AssumedFiles {
     /// The files that a mounted host path may refer to, but that were not used because the match is ambiguous.
     pub(crate) perhaps_mounted: HashSet<String>,
     /// The containers whose settings are only a substitute for a file that was not read.
-    pub(crate) provisional: HashMap<ProcessRef, Vec<ProvisionalSettings>>,
+    pub(crate) provisional: HashMap<ProcessRef, ProvisionalSettings>,
 }
 
-/// Settings that a node is checked with, although an unread file may override them.
+/// The assumption that a node runs with its variables, although an unread file may replace them.
 pub(crate) struct ProvisionalSettings {
-    /// The example file that contains the settings. `None` means all variables of the container.
-    pub(crate) file: Option<FileId>,
-    /// The `env_file` or the mount that leads to the unread file.
+    /// The mount that leads to the unread file.
     pub(crate) place: Span,
     /// The text for the user, which starts with "kraftlint assumes that".
     pub(crate) assumption: String,

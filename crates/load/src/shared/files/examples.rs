@@ -3,7 +3,7 @@
 use super::reader::Reader;
 use kraftlint_model::{Deployment, Platform};
 use kraftlint_reading::by_name;
-use kraftlint_reading::compose::{ComposeProblem, DotenvExample};
+use kraftlint_reading::compose::{ComposeProblem, EnvExample};
 use kraftlint_reading::source::{FileId, Files, Kind, path};
 
 /// Returns the path of an example next to `file` that is meant to be copied, such as `.env.example` for `.env`.
@@ -33,9 +33,10 @@ pub(crate) fn find_example_file(files: &dyn Files, file: &str) -> Option<String>
 }
 
 /// Returns the details of the example, if `file` is used in place of a missing `.env`.
-pub(crate) fn as_dotenv_example<'r>(reader: &'r Reader<'_>, file: FileId) -> Option<&'r DotenvExample> {
+pub(crate) fn as_dotenv_example<'r>(reader: &'r Reader<'_>, file: FileId) -> Option<&'r EnvExample> {
     let name = reader.sources.name(file);
-    reader.options.compose.run.dotenv_examples.get(path::parent(name)).filter(|example| example.path == name)
+    let real_path = path::child(path::parent(name), ".env");
+    reader.options.compose.run.env_examples.get(&real_path).filter(|example| example.path == name)
 }
 
 /// Returns `true` for a Compose project without any env file.

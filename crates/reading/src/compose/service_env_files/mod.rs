@@ -2,6 +2,8 @@
 
 mod entries;
 
+use std::rc::Rc;
+
 use super::file_cache::EnvFileFormat;
 use super::merged_files::RawService;
 use super::options::ProjectView;
@@ -12,7 +14,7 @@ use super::variable_table::VariableTable;
 use super::variables::ComposeVariables;
 use super::windows_paths::{self, PathUse};
 use crate::container::Variable;
-use crate::dotenv;
+use crate::dotenv::{self, Dotenv};
 use crate::gap::{GapCause, InputGap};
 use crate::interpolate::VariableValue;
 use crate::source::{FileId, ReadError, Span, path};
@@ -61,15 +63,7 @@ pub(super) fn apply_env_file(
         entry.path = Text::decoded(host_file, span);
         entry.folder = String::new();
     }
-    let Some(file) = open_env_file(loader, &entry, span, gap) else { return };
-    let Some(format) = read_format(loader, &entry, gap) else { return };
-
-    let dotenv = loader.file_cache.dotenv(file.id, format);
-    loader.problems.add_dotenv(&dotenv);
-    if dotenv.is_refused() && loader.view == ProjectView::Rules {
-        let why = format!("env file {} could only be read in part", file.path);
-        *gap = Some(InputGap::new(span, GapCause::UnreadEnvFile, why));
-    }
+    let Some(file) = read_env_file(loader, &entry, span, gap) else { return };
 
     // A variable is looked up in the project, then in `environment`, then in this file, and last in earlier env files.
     let scope = loader.scope(MAIN_SCOPE);
@@ -78,10 +72,16 @@ pub(super) fn apply_env_file(
         value => value,
     };
     let after_file = |name: &str| value_in(from_files, name);
-    let (resolved, limit_gap) =
-        dotenv::resolve_within_limit(&dotenv, &before_file, &after_file, loader.view.unset_replacement());
+    let (resolved, limit_gap) = dotenv::resolve_within_limit(
+        &file.dotenv,
+        &before_file,
+        &after_file,
+        loader.view.unset_replacement(),
+    );
     loader.problems.add_gap(limit_gap);
-    loader.problems.add_interpolation(&resolved.problems, &file.path, None, scope.variables.has_env_file);
+    if !file.is_example {
+        loader.problems.add_interpolation(&resolved.problems, &file.path, None, scope.variables.has_env_file);
+    }
 
     for (name, value) in resolved.variables {
         if value.is_some() {
@@ -116,18 +116,21 @@ fn host_env_file_for<'l>(loader: &'l ProjectLoader<'_, '_>, entry: &ServiceEnvFi
     if is_copy { Some(host_file) } else { None }
 }
 
-struct OpenedFile {
-    id: FileId,
+struct ParsedEnvFile {
     path: String,
+    dotenv: Rc<Dotenv>,
+    /// Whether the file is missing, and `dotenv` is its example.
+    is_example: bool,
 }
 
-/// Opens the file of an `env_file` entry. Returns `None` if there is nothing to read, and sets `gap` if there should be.
-fn open_env_file(
+/// Parses the file of an `env_file` entry, or the example of a missing one. Returns `None` if there is nothing to read. Sets
+/// `gap` if the variables may be incomplete.
+fn read_env_file(
     loader: &mut ProjectLoader<'_, '_>,
     entry: &ServiceEnvFile,
     span: Span,
     gap: &mut Option<InputGap>,
-) -> Option<OpenedFile> {
+) -> Option<ParsedEnvFile> {
     let Some(written) = entry.path.known_str() else {
         let unknown_name = InputGap::new(span, GapCause::UnreadEnvFile, "the name of an env file is unknown");
         loader.problems.add(span, ComposeProblem::UnreadInput(unknown_name.clone()));
@@ -140,17 +143,29 @@ fn open_env_file(
     }
 
     let (path, opened) = resolve_and_open(loader, &entry.folder, &entry.path);
-    match opened {
-        Ok(id) => {
-            loader.file_cache.record_use(id, FileKey::EnvFile.noun());
-            Some(OpenedFile { id, path })
-        }
-        Err(ReadError::Missing) if !entry.is_required => None,
+    let file = match opened {
+        Ok(file) => file,
         Err(reason) => {
-            *gap = Some(report_unreadable(loader, span, path, FileKey::EnvFile, &reason));
-            None
+            let is_needed = entry.is_required || reason != ReadError::Missing;
+            let unread =
+                is_needed.then(|| report_unreadable(loader, span, path.clone(), FileKey::EnvFile, &reason));
+            if let Some(example) = loader.file_cache.example_for(&path) {
+                return Some(ParsedEnvFile { path, dotenv: Rc::new(example.dotenv), is_example: true });
+            }
+            *gap = unread.or(gap.take());
+            return None;
         }
+    };
+
+    loader.file_cache.record_use(file, FileKey::EnvFile.noun());
+    let format = read_format(loader, entry, gap)?;
+    let dotenv = loader.file_cache.dotenv(file, format);
+    loader.problems.add_dotenv(&dotenv);
+    if dotenv.is_refused() && loader.view == ProjectView::Rules {
+        let why = format!("env file {path} could only be read in part");
+        *gap = Some(InputGap::new(span, GapCause::UnreadEnvFile, why));
     }
+    Some(ParsedEnvFile { path, dotenv, is_example: false })
 }
 
 /// Returns the format in which the file of `entry` is parsed.

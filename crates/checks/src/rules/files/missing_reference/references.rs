@@ -45,7 +45,7 @@ pub(super) fn find_missing<'m>(
 
 /// Returns `true` if `span` names the env file of at least one service, and all such services satisfy `predicate`.
 fn is_env_file_only_of(deployment: &Deployment, span: Span, predicate: impl FnMut(&Process) -> bool) -> bool {
-    let uses_file = |service: &&Process| service.environment_gap.as_ref().is_some_and(|gap| gap.span == span);
+    let uses_file = |service: &&Process| service.env_file_options().any(|option| option.value.span() == span);
     let mut services = deployment.processes.iter().filter(uses_file).peekable();
     services.peek().is_some() && services.all(predicate)
 }
@@ -83,6 +83,8 @@ fn reference_finding(
             Some(sample) if path::file_name(path) == ".env" => GapKind::MissingDotenv(sample),
             _ => gap_kinds::adapt_to_partial_input(cx, span, gap_kinds::for_missing_file(path)),
         });
+        // If an example stands in for the file, the verdict names that assumption instead.
+        finding.gap.take_if(|_| cx.model.compose.env_examples.values().any(|replaced| replaced == path));
     }
     finding
 }

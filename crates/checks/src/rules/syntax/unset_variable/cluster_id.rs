@@ -35,7 +35,7 @@ impl<'m> MissingClusterId<'m> {
         // A file such as `.env.example` is read in place of a missing `.env`. Often only one host's example has an id,
         // for the others to copy. So an example is only reported if all peers, and at least two, have the variable in
         // their examples.
-        let is_example = |file| cx.model.compose.dotenv_examples.contains(&file);
+        let is_example = |file| cx.model.compose.env_examples.contains_key(&file);
         let definitions = Vec::from_iter(peers.iter().filter_map(|peer| find_definition(cx, peer, name)));
         let is_set_in_all_other_examples = definitions.len() == peers.len()
             && definitions.len() > 1

@@ -5,7 +5,7 @@
 
 use std::cell::OnceCell;
 
-use super::{provisional, unset};
+use super::unset;
 use crate::base::prelude::*;
 use kraftlint_model::Clusters;
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim, DoubtedProgram};
@@ -40,7 +40,6 @@ impl<'m> Dependence<'m> {
             DoubtedClaim::Aspect(_) => false,
             DoubtedClaim::AsWritten => !is_about_unrelated_key(),
             DoubtedClaim::ReplacedValueIsUsed => true,
-            DoubtedClaim::ExampleIsLiteral => provisional::may_be_left_to_fill_in(finding),
             DoubtedClaim::NodeGetsFiles => !is_about_unrelated_key() && !is_refused_by_compose,
             DoubtedClaim::BuiltByHand => !is_refused_by_compose && !is_within_property_files(finding, model),
             DoubtedClaim::ExcerptIsComplete => labelled_files(finding).len() < 2,

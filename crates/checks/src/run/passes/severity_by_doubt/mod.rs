@@ -110,9 +110,7 @@ fn apply_doubt(finding: &mut Finding, doubt: &Doubt, cx: &Context<'_>) {
 /// Returns the highest severity that a finding may have if it depends on this doubt.
 fn max_severity(finding: &Finding, doubt: &Doubt) -> Severity {
     match doubt.about {
-        DoubtedClaim::AsWritten | DoubtedClaim::ExampleIsLiteral | DoubtedClaim::ExcerptIsComplete => {
-            Severity::Info
-        }
+        DoubtedClaim::AsWritten | DoubtedClaim::ExcerptIsComplete => Severity::Info,
         DoubtedClaim::AllNodes { is_likely: true }
         | DoubtedClaim::NodeGetsFiles
         | DoubtedClaim::BuiltByHand

@@ -38,6 +38,7 @@ pub(super) fn to_diagnostic(cx: &Context<'_>, mut findings: MergedFindings) -> D
         gap: finding.gap,
         mentioned_options: finding.options.into_iter().chain(version_option).collect(),
         is_fix_withheld: false,
+        needs_example: finding.assessment.needs_example,
         blamed,
         notes: Vec::new(),
         is_worsened: finding.assessment.is_worsened,

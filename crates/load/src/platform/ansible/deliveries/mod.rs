@@ -94,7 +94,7 @@ impl PlaybookRun<'_, '_, '_> {
         hosts: &TaskHosts,
         context: &TaskContext,
     ) {
-        if !self.repository.reader.options.is_for_plan {
+        if !self.repository.reader.options.records_node_inputs {
             return;
         }
         let Some(task) = GenericModuleTask::new(written, supported) else { return };

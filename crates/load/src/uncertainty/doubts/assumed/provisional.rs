@@ -18,15 +18,13 @@ pub(super) fn find(search: &NameSearch<'_>, doubts: &mut Doubts) {
         return;
     }
     for node in search.model.nodes.iter().filter(|node| !node.is_completed_by_snapshot) {
-        for provisional in
-            node.process.and_then(|process| settings_by_process.get(&process)).into_iter().flatten()
-        {
+        if let Some(provisional) = node.process.and_then(|process| settings_by_process.get(&process)) {
             add_doubts(node, provisional, doubts);
         }
     }
 }
 
-/// Records that each provisional setting of `node` may differ, and that the file which supplied them may not be the one that is used.
+/// Records that each provisional setting of `node` may differ.
 fn add_doubts(node: &Node, provisional: &ProvisionalSettings, doubts: &mut Doubts) {
     let gets_files = Doubt::assumed(DoubtedClaim::NodeGetsFiles, provisional.assumption.clone());
     let may_differ = Doubt {
@@ -36,26 +34,12 @@ fn add_doubts(node: &Node, provisional: &ProvisionalSettings, doubts: &mut Doubt
     };
 
     let mut node_doubts = Vec::new();
-    for key in provisional_keys(node, provisional) {
+    let is_provisional =
+        |setting: &&Setting| !matches!(setting.origin, SettingOrigin::Image | SettingOrigin::Override);
+    for key in node.settings.iter().filter(is_provisional).map(Setting::key) {
         node_doubts.push(may_differ.clone().with_subject(Some(key)));
         let subject = if DEFINING_KEYS.contains(&key) { None } else { Some(key) };
         node_doubts.push(gets_files.clone().with_subject(subject));
     }
     doubts.add_all(node_doubts, [DoubtTarget::Node(node.node_ref)]);
-    doubts.add(
-        Doubt { about: DoubtedClaim::ExampleIsLiteral, ..gets_files.clone() },
-        provisional.file.map(DoubtTarget::File),
-    );
-    doubts.add(gets_files, provisional.file.map(DoubtTarget::File));
-}
-
-/// Returns the keys that the node has from the provisional file. Without a file, these are all but those of the image and `--override`.
-fn provisional_keys<'n>(node: &'n Node, provisional: &ProvisionalSettings) -> Vec<&'n str> {
-    let is_provisional = |setting: &&Setting| match provisional.file {
-        Some(file) => setting.name.file() == file,
-        None => !matches!(setting.origin, SettingOrigin::Image | SettingOrigin::Override),
-    };
-    let sets_cluster_id = node.cluster_ids.iter().any(|id| Some(id.span.file) == provisional.file);
-    let settings = node.settings.iter().filter(is_provisional).map(Setting::key);
-    settings.chain(sets_cluster_id.then_some("cluster.id")).collect()
 }

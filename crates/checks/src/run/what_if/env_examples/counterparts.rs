@@ -1,4 +1,4 @@
-//! Matches the findings of two runs over the same files, one with and one without the example of a missing `.env`.
+//! Matches the findings of two runs over the same files, one with and one without the example of a missing env file.
 //!
 //! Two findings are *counterparts* if they have the same rule and a label on the same line. Files are compared by name,
 //! because each run numbers them in its own way.
@@ -11,7 +11,8 @@ use kraftlint_reading::source::Sources;
 
 /// The findings of one run, by their rule and by each line on which they have a label.
 pub(super) struct FindingIndex {
-    /// The severity that each finding will have once harmless findings are lowered, in the order of the findings.
+    /// The severity that each finding will have once its ceiling applies and harmless findings are lowered, in
+    /// the order of the findings.
     pub(super) severities: Vec<Severity>,
     by_line: HashMap<RuleAtLine, Counterpart>,
 }
@@ -34,8 +35,9 @@ pub(super) struct Counterpart {
 
 impl FindingIndex {
     pub(super) fn new(findings: &[Finding], loaded: &LoadedModel, settings: &Settings) -> FindingIndex {
-        // The pipeline only lowers harmless findings later, but the runs are compared by what the user would see.
+        // The pipeline only lowers these findings later, but the runs are compared by what the user would see.
         let mut findings = findings.to_vec();
+        super::apply_ceilings(&mut findings);
         harmless::lower(&mut findings, &Context::new(loaded, settings), &loaded.clusters);
 
         let mut by_line: HashMap<_, Counterpart> = HashMap::default();
@@ -71,10 +73,15 @@ impl Counterpart {
             return;
         }
         finding.assessment.hidden_by.clear();
-        if loaded.model.compose.dotenv_examples.contains(&finding.primary.span.file) {
+        if loaded.model.compose.env_examples.contains_key(&finding.primary.span.file) {
             finding.identity.fingerprint_file =
                 loaded.sources.find(&self.fingerprint_file).or(finding.identity.fingerprint_file);
         }
+    }
+
+    /// Returns `true` if a finding of this `severity` in the other run would tell the user nothing more.
+    pub(super) fn covers(&self, severity: Severity) -> bool {
+        severity == Severity::Info || (self.is_shown && self.severity >= severity)
     }
 
     /// Orders the findings on one line: by severity, and then visible above hidden.
