@@ -13,9 +13,12 @@ use super::parts::PartComparison;
 use super::revision::NodeInRevision;
 use kraftlint_checks::diagnostic::mask;
 use kraftlint_knowledge::kafka::setting::SettingOrigin;
+use kraftlint_model::diff::change::ClusterChange;
 use kraftlint_model::diff::node_inputs::InputFile;
 use kraftlint_model::diff::subject::InputSubject;
 use kraftlint_model::kubernetes::deployer;
+use kraftlint_model::network::node_links::link_address::{LinkAddress, readable_quorum_entries};
+use kraftlint_model::{Node, ResolvedHost};
 use kraftlint_reading::by_name;
 use kraftlint_reading::source::{FileId, Role, role_of};
 
@@ -71,6 +74,37 @@ fn changes_startup(pair: &NodeDifferences<'_, '_>, difference: &PlanDifference) 
         InputSubject::Field(path) => path.contains(".envFrom["),
         _ => false,
     }
+}
+
+/// Returns a doubt if the `new` node looks for controllers at new addresses that no node of its cluster has. They may
+/// be on a network of their own, but a wrong address ends the quorum during the restart.
+pub(super) fn doubt_about_moved_voters(
+    cluster: &ClusterChange<'_>,
+    old: &Node,
+    new: NodeInRevision<'_, '_>,
+) -> Option<String> {
+    let (old_entries, new_entries) = (readable_quorum_entries(old), readable_quorum_entries(new.node));
+    let was_listed = |entry: &LinkAddress<'_>| {
+        old_entries
+            .iter()
+            .any(|old| old.address.host.as_str().eq_ignore_ascii_case(entry.address.host.as_str()))
+    };
+    let is_moved = |entry: &&LinkAddress<'_>| match entry.id {
+        // KL956 evaluates a voter that is added to a static list.
+        Some(id) => !was_listed(entry) && old.voter_ids().is_none_or(|ids| ids.contains(&id)),
+        // One bootstrap server is enough to find the quorum.
+        None => !new_entries.iter().any(was_listed),
+    };
+    let matches_no_node = |host: &str| {
+        matches!(new.model().resolve(new.node, host), ResolvedHost::Outside(_) | ResolvedHost::OtherService)
+            && !cluster.nodes.iter().filter_map(|node| node.after).any(|node| node.has_address(host))
+    };
+    let entry =
+        new_entries.iter().filter(is_moved).find(|entry| entry.host().is_some_and(matches_no_node))?;
+    Some(format!(
+        "{} has a new address that no node of this cluster advertises, so check that it leads to a controller",
+        entry.setting.key()
+    ))
 }
 
 /// Returns a doubt if the node moves to another Kubernetes namespace.

@@ -58,8 +58,11 @@ impl<'r> ComparedNodes<'r> {
         let mut nodes = ComparedNodes::default();
         for node in &change.nodes {
             match (node.before, node.after) {
-                (Some(old), Some(new)) => nodes
-                    .compare_kept_node(NodeDifferences::new(before.side(old), after.side(new)), &comparison),
+                (Some(old), Some(new)) => {
+                    let mut pair = NodeDifferences::new(before.side(old), after.side(new));
+                    pair.doubts.extend(node_doubts::doubt_about_moved_voters(change, old, pair.new));
+                    nodes.compare_kept_node(pair, &comparison);
+                }
                 (Some(old), None) => nodes.removed.push(old),
                 (None, Some(new)) => nodes.added.push(new),
                 (None, None) => {}

@@ -49,6 +49,7 @@ mod unknown_images;
 mod unread_deployments;
 mod variable_loops;
 mod verdict_first;
+mod voter_addresses;
 mod whole_report;
 mod with_state;
 
@@ -75,6 +76,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     trials.extend(sample::of(swarm_stacks::trials()));
     trials.extend(trial_overlays::trials());
     trials.extend(added_nodes::trials());
+    trials.extend(voter_addresses::trials());
     trials.extend(dotenv_examples::trials());
     trials.extend(unknown_images::trials());
     trials.extend(copied_nodes::trials());

@@ -51,6 +51,11 @@ impl NodeNameParts {
             } else if follows_node_word && (letters.is_empty() || word.len() == 1) {
                 // The `1` of `kafka-1`, or the `a` of `kafka-a`.
                 self.identifiers.push(word.to_owned());
+            } else if let Some(node_word) = word.strip_suffix(['a', 'b', 'c', 'd', 'e'])
+                && by_name::strip_node_word(node_word, false) == Some("")
+            {
+                // The `a` of `kafkaA`. A later letter may be a plural, as in `brokers`.
+                self.identifiers.extend(word.strip_prefix(node_word).map(str::to_owned));
             } else {
                 self.stem.push_str(word);
             }

@@ -96,6 +96,9 @@ impl<'m> VoterAddressFault<'m> {
         };
         match barrier {
             LinkBarrier::OtherNode(owner) => fault.host_of_other_node(&voter, owner)?,
+            LinkBarrier::OtherCluster { owner, own_address } => {
+                fault.host_of_other_cluster(&voter, owner, own_address)
+            }
             LinkBarrier::AtOtherVoter(other_voter, listener) => {
                 fault.at_other_voter(&voter, &other_voter, &listener)?
             }
@@ -118,6 +121,27 @@ impl<'m> VoterAddressFault<'m> {
         self.message =
             format!("voter {id}@{host} points to {}, but id {id} belongs to {node}", owner.title());
         Some(())
+    }
+
+    /// Words an entry whose host belongs to `owner` in another cluster. This is a warning unless `own_address` shows
+    /// that the voter is on another machine.
+    fn host_of_other_cluster(
+        &mut self,
+        voter: &ListedVoter<'_, 'm>,
+        owner: &Node,
+        own_address: Option<&str>,
+    ) {
+        let host = voter.host;
+        self.message =
+            voter.message(&format!("at {host}, but that is the address of {owner}, in another cluster"));
+        let change = "On every node of this cluster, change the host to the voter's own address";
+        self.advice = match own_address {
+            Some(address) => format!("{change}, such as {address}.").into(),
+            None => {
+                self.severity = Severity::Warning;
+                format!("{change}, unless both nodes run on one machine.").into()
+            }
+        };
     }
 
     /// Words a node whose `listener` has the address of `other_voter`. Returns `None` if the id is not in a setting.

@@ -119,7 +119,10 @@ impl LinkState {
                 LinkState::Open
             }
             LinkOutcome::Blocked(
-                LinkBarrier::Firewall(_) | LinkBarrier::AtOtherAddress(_) | LinkBarrier::BoundElsewhere(_),
+                LinkBarrier::Firewall(_)
+                | LinkBarrier::AtOtherAddress(_)
+                | LinkBarrier::OtherCluster { own_address: None, .. }
+                | LinkBarrier::BoundElsewhere(_),
             ) => LinkState::LikelyBlocked,
             // The voter entry may refer to another controller than the one that was tried.
             LinkOutcome::Blocked(_) if !link.is_identified && link.address.source == AddressSource::Voter => {

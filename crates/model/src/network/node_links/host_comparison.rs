@@ -31,9 +31,15 @@ pub(super) fn differ_within_one_network(left: &str, right: &str) -> bool {
     }
 }
 
-/// Whether two hosts are the same. Only the first label of a name is compared, because the domain may be omitted.
+/// Whether two hosts are equal, or one is the other plus a domain.
 pub(super) fn are_same_host(left: &str, right: &str) -> bool {
-    left == right || (!address::is_ip(left) && first_label(left).eq_ignore_ascii_case(first_label(right)))
+    left.eq_ignore_ascii_case(right) || adds_domain(left, right) || adds_domain(right, left)
+}
+
+/// Whether `full` is the name `short` plus a domain, as `kafka1.example.com` is for `kafka1`.
+pub(super) fn adds_domain(full: &str, short: &str) -> bool {
+    let Some((start, domain)) = full.split_at_checked(short.len()) else { return false };
+    domain.starts_with('.') && start.eq_ignore_ascii_case(short) && !address::is_ip(full)
 }
 
 /// Returns the part of `host` before the first dot, such as `kafka1` for `kafka1.example.com`.

@@ -2,8 +2,11 @@
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
+use std::net::Ipv4Addr;
 
-use super::host_comparison::{are_same_host, differ_within_one_network, first_label, hosts_differ};
+use super::host_comparison::{
+    adds_domain, are_distinct_interfaces, are_same_host, differ_within_one_network, first_label, hosts_differ,
+};
 use super::{LinkBarrier, LinkOutcome, UnknownRoute, link_address};
 use crate::{Cluster, Model, Node, ResolvedHost};
 use kraftlint_knowledge::kafka::address;
@@ -120,6 +123,43 @@ impl<'m> LinkMembers<'m> {
             && !self.model.names_only_unrelated_containers(node, &host)
     }
 
+    /// Returns a barrier if `host`, the address of the voter `node`, belongs to another cluster instead of this one.
+    pub(super) fn owner_in_other_cluster(&self, node: &'m Node, host: &str) -> Option<LinkBarrier<'m>> {
+        let model = self.model;
+        // Unrelated clusters often use the same short names, and the same names of Kubernetes Services.
+        let is_local_name =
+            || address::is_single_label_host(host) || host.split('.').any(|label| label == "svc");
+        if model.claims(node, host) || is_local_name() || node.has_address(host) {
+            return None;
+        }
+        let owner = model.cluster_nodes_claiming(self.cluster, host).into_iter().find(|other| {
+            !self.contains(other)
+                && !model.may_be_unused(other)
+                && machine_addresses(model, other).any(|address| address.eq_ignore_ascii_case(host))
+        })?;
+
+        // Nodes with an address in common are two configurations of one machine.
+        let is_on_owners_machine = machine_addresses(model, node).any(|address| owner.has_address(address));
+        if is_on_owners_machine
+            || node.advertised_and_opened_listeners().any(|listener| listener.host().is_none())
+        {
+            return None;
+        }
+
+        // A dedicated controller often has no address in its settings. Its machine is then only in question if the owner is a
+        // broker, and the brokers of this cluster are elsewhere.
+        let has_machine = |node: &&Node| machine_addresses(model, node).next().is_some();
+        if !has_machine(&node) && (owner.is_controller() || !self.nodes.iter().any(has_machine)) {
+            return None;
+        }
+
+        let own_address = machine_addresses(model, node).find(|own| {
+            hosts_differ(own, host)
+                && (own.parse::<Ipv4Addr>().is_err() || are_distinct_interfaces(own, host))
+        });
+        Some(LinkBarrier::OtherCluster { owner, own_address })
+    }
+
     /// Returns an outcome if the addresses of the voter `node` suggest that it is not on the machine `host`.
     pub(super) fn evidence_of_other_host(&self, node: &'m Node, host: &str) -> Option<LinkOutcome<'m>> {
         let mut bound = node.controller_listeners().unwrap_or_default();
@@ -165,8 +205,8 @@ impl<'m> LinkMembers<'m> {
             listeners.iter().find(|listener| differ_within_one_network(listener.host.as_str(), host))?;
         let mut claimants = self.model.cluster_nodes_claiming(self.cluster, host).into_iter();
         let peer = claimants
-            .find(|other| self.contains(other) && other.id() != node.id() && has_address(other, host))?;
-        if has_address(node, host) {
+            .find(|other| self.contains(other) && other.id() != node.id() && other.has_address(host))?;
+        if node.has_address(host) {
             return None;
         }
 
@@ -194,12 +234,12 @@ impl<'m> LinkMembers<'m> {
             self.controllers
                 .iter()
                 .filter(|controller| {
-                    controller.host_as_voter().is_some_and(|host| has_address(controller, host))
+                    controller.host_as_voter().is_some_and(|host| controller.has_address(host))
                 })
                 .count()
         });
         let shares_id = || self.by_id.get(&node.id()).is_some_and(|controllers| controllers.len() > 1);
-        if matching_voters == 0 || has_address(node, host) || shares_id() {
+        if matching_voters == 0 || node.has_address(host) || shares_id() {
             return None;
         }
 
@@ -249,8 +289,25 @@ pub(super) fn advertised_ports(node: &Node, host: &str) -> Vec<u16> {
         .collect()
 }
 
-fn has_address(node: &Node, host: &str) -> bool {
-    addresses(node).any(|address| are_same_host(address, host))
+impl Node {
+    /// Whether the node's listeners or its inventory give it the address `host`.
+    pub fn has_address(&self, host: &str) -> bool {
+        // An inventory's `mq1` does not stand for `mq1.staging.example` if the node advertises `mq1.prod.example`.
+        let has_full_name = |short| addresses(self).any(|full| adds_domain(full, short));
+        addresses(self).any(|address| are_same_host(address, host) && !has_full_name(address))
+    }
+}
+
+/// The addresses of the node's machine. A container's `hostname` is one if it has a domain, and the project has no other node.
+fn machine_addresses<'m>(model: &'m Model, node: &'m Node) -> impl Iterator<Item = &'m str> {
+    let hostname = model.process_of(node).and_then(|process| process.instance.hostname()?.known_str());
+    let is_only_node = || node.project().is_some_and(|project| model.nodes_of(project).nth(1).is_none());
+    let full_hostname = hostname.filter(|name| name.contains('.') && is_only_node());
+    addresses(node).filter(move |address| {
+        !address::stays_on_machine(address)
+            && (Some(*address) == full_hostname
+                || matches!(model.resolve(node, address), ResolvedHost::Outside(_)))
+    })
 }
 
 /// The hosts of the node's listeners, followed by its address and name in the inventory.

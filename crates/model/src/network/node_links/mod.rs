@@ -46,6 +46,18 @@ impl<'m> NodeLink<'m> {
         let LinkOutcome::Blocked(barrier) = self.outcome else { return None };
         Some(barrier)
     }
+
+    /// Whether the connection arrives at the machine of a container, and so needs a published port.
+    pub fn needs_published_port(&self) -> bool {
+        use LinkBarrier::{PublishedElsewhere, Unpublished, WrongPort};
+        matches!(
+            self.outcome,
+            LinkOutcome::Reaches(_, Some(_))
+                | LinkOutcome::Blocked(
+                    Unpublished | PublishedElsewhere(_) | WrongPort { through: Some(_), .. }
+                )
+        )
+    }
 }
 
 /// Where a connection ends.
@@ -70,6 +82,12 @@ pub enum LinkBarrier<'m> {
     NoSharedNetwork,
     /// The name belongs to this other node.
     OtherNode(&'m Node),
+    /// The address belongs to `owner`, a node of another cluster.
+    OtherCluster {
+        owner: &'m Node,
+        /// An address of the intended node that shows it to be on another machine than `owner`.
+        own_address: Option<&'m str>,
+    },
     /// The node is at the address of this other voter, as this listener shows.
     AtOtherVoter(Voter<'m>, Listener<'m>),
     /// The node has the address of this listener, and probably not the voter's as well.
@@ -99,7 +117,13 @@ impl LinkBarrier<'_> {
         use LinkBarrier::*;
         matches!(
             self,
-            Localhost | UnknownName | NoSharedNetwork | OtherNode(_) | AtOtherVoter(..) | AtOtherAddress(_)
+            Localhost
+                | UnknownName
+                | NoSharedNetwork
+                | OtherNode(_)
+                | OtherCluster { .. }
+                | AtOtherVoter(..)
+                | AtOtherAddress(_)
         )
     }
 }

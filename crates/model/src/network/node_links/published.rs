@@ -175,6 +175,20 @@ pub(super) fn is_own_machine(model: &Model, node: &Node, host: &str) -> bool {
     address::is_docker_host(host) || extra_host(model, node, host) == Some("host-gateway")
 }
 
+/// Whether `host` is the `hostname` of `to`, whose networks do not extend to the machine of `from`, even if they have the same names.
+///
+/// Two projects that publish the same host port are on two machines, and each machine has its own bridge networks.
+pub(super) fn is_hostname_on_other_machine(model: &Model, from: &Node, to: &Node, host: &str) -> bool {
+    let Some((process, project)) = model.process_of(to).zip(model.deployment_of(to.process)) else {
+        return false;
+    };
+    from.project() != to.project()
+        && process.name.as_str() != host
+        && process.instance.hostname().is_some_and(|name| name.as_str().eq_ignore_ascii_case(host))
+        && project.networks.iter().all(|network| network.maps_ports == Some(true) && !network.is_overlay)
+        && publish_same_port(model, from, to)
+}
+
 /// The address that `extra_hosts` has for a name.
 pub(super) fn extra_host<'m>(model: &'m Model, node: &Node, host: &str) -> Option<&'m str> {
     let extra_hosts = &model.process_of(node)?.instance.extra_hosts;
@@ -194,12 +208,10 @@ pub(super) fn are_one_project(model: &Model, from: &Node, to: &Node) -> bool {
     let resolves_target = model
         .process_of(to)
         .is_some_and(|process| model.resolve(from, process.name.as_str()) == ResolvedHost::Node(to));
-    let is_published_by_target = |mapping: &PortMapping| {
-        mapping
-            .published
-            .is_some_and(|range| range.start != 0 && model.is_reachable_on_host_port(to, range.start))
-    };
-    from_project.folder == to_project.folder
-        && resolves_target
-        && !tcp_ports(model, from).any(is_published_by_target)
+    from_project.folder == to_project.folder && resolves_target && !publish_same_port(model, from, to)
+}
+
+fn publish_same_port(model: &Model, from: &Node, to: &Node) -> bool {
+    let mut ranges = tcp_ports(model, from).filter_map(|mapping| mapping.published);
+    ranges.any(|range| range.start != 0 && model.is_reachable_on_host_port(to, range.start))
 }

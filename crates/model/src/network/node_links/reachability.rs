@@ -56,6 +56,12 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
     /// Follows a known host that is neither loopback nor a wildcard.
     fn follow_host(&self, host: &str) -> LinkOutcome<'m> {
         match self.model.resolve(self.from, host) {
+            ResolvedHost::Node(node)
+                if node == self.to
+                    && published::is_hostname_on_other_machine(self.model, self.from, node, host) =>
+            {
+                self.follow_through_machine(Some(host))
+            }
             ResolvedHost::Node(node) => self.follow_name_of(node),
             ResolvedHost::OwnStack => self.follow_name_of(self.from),
             ResolvedHost::Outside(host) => self.follow_outside_host(&host),
@@ -135,6 +141,9 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         // For a voter entry, also check whether the node with that id is on another machine than `host`.
         if self.asked.id.is_none() || self.asked.id != to.id() {
             return outcome;
+        }
+        if let Some(barrier) = members.owner_in_other_cluster(to, host) {
+            return LinkOutcome::Blocked(barrier);
         }
         match (members.evidence_of_other_host(to, host), outcome) {
             (Some(certain @ LinkOutcome::Blocked(LinkBarrier::AtOtherVoter(..))), _) => certain,

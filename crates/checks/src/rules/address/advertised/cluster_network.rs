@@ -1,5 +1,7 @@
 //! [`ClusterNetwork`], what the checks of advertised listeners need to know about the rest of the cluster.
 
+use std::borrow::Cow;
+
 use super::endpoint::Endpoint;
 use crate::base::lookups::projects::{NodeProjects, is_wholly_in_one_project};
 use crate::base::prelude::*;
@@ -16,6 +18,8 @@ pub(super) struct ClusterNetwork<'c, 'm> {
     pub(super) is_in_one_project: bool,
     /// See [`rules_out_port_forwarding`].
     pub(super) rules_out_port_forwarding: bool,
+    /// The hosts (lower case) by which other nodes reach the machine of a container, each with the container's node.
+    machine_names: HashSet<(NodeRef, Cow<'m, str>)>,
 }
 
 impl<'c, 'm> ClusterNetwork<'c, 'm> {
@@ -26,7 +30,14 @@ impl<'c, 'm> ClusterNetwork<'c, 'm> {
             broker_projects: NodeProjects::new(cx, cx.cluster, Node::serves_clients),
             is_in_one_project: is_wholly_in_one_project(cx, cx.cluster),
             rules_out_port_forwarding: rules_out_port_forwarding(cx),
+            machine_names: machine_names(cx),
         }
+    }
+
+    /// Returns `true` if other nodes reach the machine of the node's container by the advertised host, even if the
+    /// container has that name too.
+    pub(super) fn names_machine(&self, endpoint: Endpoint<'_, 'm>) -> bool {
+        self.machine_names.contains(&(endpoint.node.node_ref, address::to_lower_case(endpoint.host)))
     }
 
     /// Returns another broker that cannot reach `endpoint`, and what stops that broker.
@@ -52,6 +63,18 @@ impl<'c, 'm> ClusterNetwork<'c, 'm> {
         let (_, voters) = node.voters()?;
         voters.get(node.id()?)?.host().filter(|host| !address::stays_on_machine(host))
     }
+}
+
+fn machine_names<'m>(cx: &OneCluster<'m>) -> HashSet<(NodeRef, Cow<'m, str>)> {
+    let mut names = HashSet::default();
+    for link in cx.links.quorum_links().chain(&cx.links.to_brokers) {
+        if let (Some(node), Some(host)) = (link.to, link.address.host())
+            && link.needs_published_port()
+        {
+            names.insert((node.node_ref, address::to_lower_case(host)));
+        }
+    }
+    names
 }
 
 /// Returns `true` if some brokers do not advertise the port that they open, and the other brokers show that this is a

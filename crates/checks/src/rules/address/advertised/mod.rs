@@ -110,6 +110,8 @@ fn check_address<'m>(network: &ClusterNetwork<'_, 'm>, endpoint: Endpoint<'_, 'm
     }
 
     match model.resolve(node, host) {
+        // The container's `hostname` is often that of its machine.
+        ResolvedHost::OwnStack if network.names_machine(endpoint) => host_port::check(network, endpoint),
         ResolvedHost::OwnStack => own_port::check_in_container(network, endpoint)
             .or_else(|| wrong_target::check_other_listener(network.cx, endpoint))
             .or_else(|| host_name::check_container_name_for_host(network, endpoint))

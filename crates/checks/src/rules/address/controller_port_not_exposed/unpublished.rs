@@ -241,9 +241,12 @@ impl<'m> Controller<'m> {
             && !address::is_ip(host.as_str())
             && !address::is_docker_host(host.as_str());
         if is_dns_name && (self.is_in_one_project || cx.model.on_shared_network(node)) {
+            let is_own_name = self.process.has_host_name(host.as_str());
+            let reason =
+                if is_own_name { "the containers share no network" } else { "no container has that name" };
             finding = finding
                 .severity(Severity::Warning)
-                .assuming(format!("{host} is a machine, because no container has that name"));
+                .assuming(format!("{host} is a machine, because {reason}"));
         }
         // `${PORT}:${PORT}` would publish the controller port if `PORT` had that value.
         if let Some(variable) = cx.model.client_port_variable(node) {

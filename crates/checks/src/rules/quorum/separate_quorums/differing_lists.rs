@@ -82,6 +82,7 @@ fn explain_two_leaders(finding: Finding, list: &InitialList<'_>, rival: &Initial
 /// Lowers `finding` to a warning, and sets the help text and precaution for lists that elect exactly one leader.
 fn explain_one_winner(finding: Finding) -> Finding {
     founders::downgrade_as_healed_by_election(finding)
+        .breaks(&[FoundingCheck::Voters])
         .help(
             "The list of the first leader replaces the others, so which controllers become voters is a \
              matter of chance.",

@@ -22,7 +22,15 @@ use crate::base::prelude::*;
 
 /// Reports each set of one-node clusters that seems meant as one cluster, trying the strongest evidence first.
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let may_be_one_cluster = |finding: &Finding| {
+        !finding
+            .nodes
+            .iter()
+            .filter_map(|node| cx.model.node(*node))
+            .all(|node| is_used_as_own_cluster(cx, node))
+    };
     let mut findings = host_copies::find_copies(cx);
+    findings.retain(may_be_one_cluster);
 
     let has_two_sole_voters = cx.model.nodes.iter().filter(|node| is_sole_voter(node)).nth(1).is_some();
     if has_two_sole_voters {
@@ -31,9 +39,18 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let reported_nodes: HashSet<&NodeRef> = findings.iter().flat_map(|finding| &finding.nodes).collect();
         let mut candidates = single_nodes(cx);
         candidates.retain(|node| is_sole_voter(node) && !reported_nodes.contains(&node.node_ref));
-        findings.extend(similar_nodes::find_similar_nodes(cx, candidates));
+        findings
+            .extend(similar_nodes::find_similar_nodes(cx, candidates).into_iter().filter(may_be_one_cluster));
     }
     out.extend(findings);
+}
+
+/// Returns `true` if `node` works alone, and a client has one bootstrap setting for it and one for another cluster, as
+/// MirrorMaker does.
+fn is_used_as_own_cluster(cx: &Context<'_>, node: &Node) -> bool {
+    let Some(cluster) = cx.cluster_of(node).and_then(|cluster| cx.cluster_at(cluster)) else { return false };
+    let shares_client = !cluster.foreign_bootstraps.is_empty() || !cluster.outgoing_bootstraps.is_empty();
+    shares_client && !needs_peers(node)
 }
 
 /// Returns the nodes that are a cluster by themselves, or that kraftlint has only guessed to be part of a larger one.

@@ -18,7 +18,7 @@ pub(super) fn group_key(cx: &Context<'_>, node: &Node) -> String {
 /// For example, `kafka` is unrelated to `kafka1`, `kafka2` and `kafka3`, but belongs with `kafka2` and `kafka3`.
 pub(super) fn drop_unrelated_original(cx: &Context<'_>, nodes: &mut Vec<&Node>) {
     let is_first_member = |node: &&Node| {
-        suffix(cx, node).is_some_and(|suffix| matches!(suffix.trim_start_matches('0'), "1" | "a"))
+        suffix(cx, node).is_some_and(|suffix| matches!(suffix.trim_start_matches('0'), "1" | "a" | "A"))
     };
     if nodes.len() > 3 && nodes.iter().any(is_first_member) {
         nodes.retain(|node| suffix(cx, node).is_some());
@@ -139,7 +139,7 @@ fn suffix<'m>(cx: &Context<'m>, node: &'m Node) -> Option<&'m str> {
     SeriesName::parse(base_name(cx, node)).suffix
 }
 
-/// A name that is split into its stem and the number or letter at its end, as in `kafka2` and `kafka-b`.
+/// A name that is split into its stem and the number or letter at its end, as in `kafka2`, `kafka-b` and `kafkaB`.
 #[derive(Debug, PartialEq)]
 struct SeriesName<'a> {
     stem: &'a str,
@@ -152,6 +152,11 @@ impl<'a> SeriesName<'a> {
         let (stem, number) = name.split_at(name.trim_end_matches(|c: char| c.is_ascii_digit()).len());
         if !number.is_empty() {
             return Self { stem: stem.trim_end_matches(SEPARATORS), suffix: Some(number) };
+        }
+        if let Some(stem) = name.strip_suffix(|c: char| c.is_ascii_uppercase())
+            && stem.ends_with(|c: char| c.is_ascii_lowercase())
+        {
+            return Self { stem, suffix: name.strip_prefix(stem) };
         }
         match name.rsplit_once(SEPARATORS) {
             Some((stem, letter)) if letter.len() == 1 => Self { stem, suffix: Some(letter) },

@@ -71,7 +71,10 @@ fn may_get_vote(link: &NodeLink<'_>) -> bool {
     let is_blocked = link.barrier().is_some_and(|barrier| {
         !matches!(
             barrier,
-            LinkBarrier::Firewall(_) | LinkBarrier::AtOtherAddress(_) | LinkBarrier::BoundElsewhere(_)
+            LinkBarrier::Firewall(_)
+                | LinkBarrier::AtOtherAddress(_)
+                | LinkBarrier::OtherCluster { own_address: None, .. }
+                | LinkBarrier::BoundElsewhere(_)
         )
     });
     link.address.id == link.from.id() || (has_listed_id && !is_blocked)
@@ -96,7 +99,13 @@ fn lists_itself_under_other_id(cx: &OneCluster<'_>, link: &NodeLink<'_>) -> bool
     let has_correct_entry =
         entries_listed_on(cx, node).any(|entry| entry.address.id == node.id() && entry.barrier().is_none());
     let is_misplaced_loopback = has_correct_entry && address::is_loopback(host);
-    !is_misplaced_loopback && !is_address_listed_twice(cx, link)
+    // The entry is right if its own controller advertises the address too, which KL136 reports.
+    let is_advertised_by_target = cx.links.to_controllers.iter().any(|advertised| {
+        advertised.to == link.to
+            && advertised.to != Some(node)
+            && (advertised.address.host(), advertised.address.port()) == (Some(host), link.address.port())
+    });
+    !is_misplaced_loopback && !is_advertised_by_target && !is_address_listed_twice(cx, link)
 }
 
 /// Returns `true` if `host` names `node` or its machine. Inside a container, `localhost` is not treated as a name.
@@ -147,6 +156,9 @@ fn wrong_address_finding(cx: &OneCluster<'_>, link: &NodeLink<'_>, target: &Node
         // KL136 reports an address that is listed twice.
         LinkBarrier::OtherNode(other_node) if !is_address_listed_twice(cx, link) => {
             (Code::KL117, wrong_host(format!("that is {}", other_node.title())))
+        }
+        LinkBarrier::OtherCluster { owner, .. } => {
+            (Code::KL117, wrong_host(format!("that is the address of {owner}, in another cluster")))
         }
         LinkBarrier::UnknownName => {
             (Code::KL119, wrong_host("no container in this project has that name".to_owned()))

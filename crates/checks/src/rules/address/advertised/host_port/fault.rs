@@ -134,7 +134,10 @@ fn diagnose_unpublished<'m>(
         None => PortFault::Unpublished,
     };
     // A name without dots, such as `kafka`, need not be the machine.
-    let is_machine = address::is_loopback(host) || address::is_ip(host) || host.contains('.');
+    let is_machine = address::is_loopback(host)
+        || address::is_ip(host)
+        || host.contains('.')
+        || network.names_machine(endpoint);
     is_machine.then_some(Diagnosis::Unreachable(fault))
 }
 

@@ -1,0 +1,34 @@
+services:
+  oak1:
+    image: apache/kafka:4.1.1
+    hostname: oak1.example.org
+    environment:
+      CLUSTER_ID: Zm9yZXN0LW9mLW5vZGVzMQ
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_NODE_ID: 1
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@oak1.example.org:9093,2@oak2.example.org:9093,3@oak3.example.org:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://oak1.example.org:9092
+  oak2:
+    image: apache/kafka:4.1.1
+    hostname: oak2.example.org
+    environment:
+      CLUSTER_ID: Zm9yZXN0LW9mLW5vZGVzMQ
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_NODE_ID: 2
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@oak1.example.org:9093,2@oak2.example.org:9093,3@oak3.example.org:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://oak2.example.org:9092
+  oak3:
+    image: apache/kafka:4.1.1
+    hostname: oak3.example.org
+    environment:
+      CLUSTER_ID: Zm9yZXN0LW9mLW5vZGVzMQ
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_NODE_ID: 3
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@oak1.example.org:9093,2@oak2.example.org:9093,3@oak3.example.org:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://oak3.example.org:9092
