@@ -138,8 +138,9 @@ impl<'m> LinkMembers<'m> {
                 && machine_addresses(model, other).any(|address| address.eq_ignore_ascii_case(host))
         })?;
 
-        // Nodes with an address in common are two configurations of one machine.
-        let is_on_owners_machine = machine_addresses(model, node).any(|address| owner.has_address(address));
+        // Nodes with an IP address or a full name in common are two configurations of one machine.
+        let is_on_owners_machine = machine_addresses(model, node)
+            .any(|own| !address::is_single_label_host(own) && owner.has_address(own));
         if is_on_owners_machine
             || node.advertised_and_opened_listeners().any(|listener| listener.host().is_none())
         {

@@ -70,6 +70,8 @@ fn machine_names<'m>(cx: &OneCluster<'m>) -> HashSet<(NodeRef, Cow<'m, str>)> {
     for link in cx.links.quorum_links().chain(&cx.links.to_brokers) {
         if let (Some(node), Some(host)) = (link.to, link.address.host())
             && link.needs_published_port()
+            // A node's own entry stands for peers that are not in the files, which may not have its short name.
+            && (link.from != node || host.contains('.'))
         {
             names.insert((node.node_ref, address::to_lower_case(host)));
         }
