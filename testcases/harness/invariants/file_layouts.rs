@@ -79,6 +79,8 @@ const NEED_KEYS: &[Exception] = &[
         "KL240-controller-port-not-exposed/variable-on-both-sides",
         "only the advertised address says what the variable is for",
     ),
+    ("KL401-message-size-mismatch/brokers-disagree-beside-edit", DEFAULT_UNKNOWN),
+    ("KL401-message-size-mismatch/brokers-disagree-beside-librdkafka", DEFAULT_UNKNOWN),
     ("KL401-message-size-mismatch/limit-of-librdkafka", DEFAULT_UNKNOWN),
     ("KL401-message-size-mismatch/misplaced-instead-of-broker-key", DEFAULT_UNKNOWN),
     ("KL401-message-size-mismatch/named-topic-beside-larger", DEFAULT_UNKNOWN),

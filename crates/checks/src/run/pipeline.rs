@@ -227,14 +227,15 @@ impl<'r> Run<'r> {
             files: notes,
             model: None,
         };
-        let accepted =
-            suppressed.into_iter().filter(|diagnostic| diagnostic.code.is_about_change()).collect();
+        let (accepted_findings, ignored_findings) =
+            suppressed.into_iter().partition(|diagnostic| diagnostic.code.is_about_change());
         Revision {
             report,
             model,
             clusters,
             problem_counts: health,
-            accepted_findings: accepted,
+            accepted_findings,
+            ignored_findings,
             silenced_rules: switched_off,
             comments,
         }

@@ -9,7 +9,7 @@ use kraftlint_reading::comments::directive::signs_for_new_comment;
 use kraftlint_reading::source::path;
 use libtest_mimic::Trial;
 
-use super::{Test, told};
+use super::{Test, commit, edit, told};
 use crate::harness::support::folders::{self, empty};
 use crate::harness::support::subject::Subject;
 use crate::harness::support::{Complaints, run, trial};
@@ -20,6 +20,8 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("comments are read in several forms", read),
     ("comments work for a whole file, below a shebang and in JAAS", special_places),
     ("comments at the broker, or for another run, stay as they are", stored),
+    ("comments at the broker do not hide a later producer from a comparison", later_producer),
+    ("comments at the broker still hide a producer that has changed or moved", same_producer),
 ];
 
 const BROKER: &str = "process.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@bus:9093\n\
@@ -136,6 +138,39 @@ fn stored(c: &mut Complaints) {
     );
     run::write(&folder, "chart/values.yaml", "# kraftlint: ignore[KL401] for --render\nkafka: {size: 9}\n");
     c.equal("found", &"", &told(&folder, &RULES).as_str());
+}
+
+/// A commit with one producer, whose finding a comment at the broker ignores.
+fn ignored_at_broker(test: &str) -> PathBuf {
+    let folder = beside_broker(test, "feed/out.py", PYTHON);
+    edit(&folder.join("server.properties"), "message.", "# kraftlint: ignore[KL401] small\nmessage.");
+    commit(&folder);
+    folder
+}
+
+fn later_producer(c: &mut Complaints) {
+    let before = ignored_at_broker("later-before");
+    let folder = ignored_at_broker("later");
+    run::write(&folder, "bills/out.py", PYTHON.replace('@', ""));
+    c.equal("plain run", &"", &told(&folder, &RULES).as_str());
+    for comparison in [["--since", "HEAD"], ["--before", before.to_str().unwrap()]] {
+        let found = run::run(&folder, &[RULES, comparison].concat()).out;
+        c.has(&found, &["bills/out.py", "KL401"]);
+        c.lacks(&found, &["feed/out.py", "KL901"]);
+    }
+    c.equal("changes", &1, &run::run(&folder, &["changes"]).code);
+
+    run::write(&folder, "bills/out.py", PYTHON.replace('@', "# kraftlint: ignore[KL401] small too\n"));
+    c.equal("accepted", &0, &run::run(&folder, &["--since", "HEAD"]).code);
+}
+
+fn same_producer(c: &mut Complaints) {
+    let folder = ignored_at_broker("same");
+    edit(&folder.join("feed/out.py"), "7000000", "6000000");
+    c.equal("changed", &0, &run::run(&folder, &["--since", "HEAD"]).code);
+    commit(&folder);
+    fs::rename(folder.join("feed"), folder.join("import")).unwrap();
+    c.equal("moved", &0, &run::run(&folder, &["--since", "HEAD"]).code);
 }
 
 /// For each extension of a file that has findings in any case, a comment above one of them ignores it.

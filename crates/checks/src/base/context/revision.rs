@@ -22,6 +22,8 @@ pub struct Revision {
     pub problem_counts: ProblemCounts,
     /// The findings about the change that an ignore comment accepts.
     pub accepted_findings: Vec<Diagnostic>,
+    /// The findings about the files that an ignore comment hides.
+    pub(crate) ignored_findings: Vec<Diagnostic>,
     /// The rules with an error or a warning that the settings hide, or turn into a hint.
     pub silenced_rules: BTreeSet<Code>,
     /// The comments that may contain directives for kraftlint.

@@ -158,6 +158,22 @@ impl<'m> ClusterLimits<'m> {
         }
     }
 
+    /// Returns the topics whose limit is below the producer's, each with that limit. The cluster's other topics are left
+    /// out if the producer only writes to known topics, and one of those has too low a limit.
+    pub(super) fn rejecting_topics(&self, producer: &Producer<'m>) -> Vec<(&'m str, AppliedLimit<'m>)> {
+        let accepted = self.running();
+        let with_low_limit = |name: &'m str| {
+            Some((name, accepted.limit_for_topic(name).filter(|limit| limit.bytes < producer.bytes)?))
+        };
+
+        let mut names = producer.topic_names();
+        if !names.iter().copied().any(|name| with_low_limit(name).is_some()) {
+            names = Vec::from_iter(producer.topics_in_code.iter().filter_map(Text::known_str));
+            names.extend(accepted.user_topic_names());
+        }
+        distinct(names).into_iter().filter_map(with_low_limit).collect()
+    }
+
     fn compare_with_this_cluster(&self, producer: &'m Producer<'m>) -> SizeComparison<'m> {
         let exceeded_socket_limit = self
             .lowest_socket_limit
@@ -165,7 +181,7 @@ impl<'m> ClusterLimits<'m> {
         SizeComparison { producer, exceeded_socket_limit, fit: self.fit(producer), doubt: None }
     }
 
-    fn fit(&self, producer: &Producer<'_>) -> MessageFit<'m> {
+    fn fit(&self, producer: &Producer<'m>) -> MessageFit<'m> {
         let topics = producer.topic_names();
         let is_too_low = |limit: &AppliedLimit<'_>| is_too_low_for(producer, limit);
         let too_low_in_files = self.in_files.highest_for_topics(&topics).filter(is_too_low);
@@ -182,7 +198,9 @@ impl<'m> ClusterLimits<'m> {
             return MessageFit::Nowhere { limit, in_files: too_low_in_files };
         }
 
-        if too_low_in_files.is_none() && producer.bytes > self.lowest_bytes() {
+        let is_rejected_somewhere =
+            producer.bytes > self.lowest_bytes() || !self.rejecting_topics(producer).is_empty();
+        if too_low_in_files.is_none() && is_rejected_somewhere {
             MessageFit::Partly
         } else if too_low_in_files.is_some() || producer.bytes > self.lowest_bytes_in_files {
             MessageFit::OnlyInState { in_files: too_low_in_files, running }

@@ -35,8 +35,8 @@ pub(super) struct Producer<'m> {
     pub(super) buffer: Option<i64>,
     /// The topics that the producer writes to. Empty unless all of their names are known.
     pub(super) topics: Vec<&'m Text>,
-    /// Whether `topics` come from calls in source code, so that code that was not read may add more.
-    has_topics_from_code: bool,
+    /// The topics in the producer's source code, if its settings name none. Code that was not read may add more.
+    pub(super) topics_in_code: &'m [Text],
     pub(super) reach: &'m ProducerReach,
 }
 
@@ -83,9 +83,9 @@ impl<'m> Producers<'m> {
         producers.apply_overrides(cx);
 
         for producer in producers.known.iter_mut().filter(|producer| producer.topics.is_empty()) {
-            let in_code = named_limits.topics_by_file.get(&producer.place().file).into_iter().flatten();
-            producer.topics = all_known_or_empty(in_code.collect());
-            producer.has_topics_from_code = true;
+            producer.topics_in_code =
+                named_limits.topics_by_file.get(&producer.place().file).map_or(&[], Vec::as_slice);
+            producer.topics = all_known_or_empty(Vec::from_iter(producer.topics_in_code));
         }
         producers
     }
@@ -102,7 +102,7 @@ impl<'m> Producers<'m> {
             compresses,
             buffer: None,
             topics: client_topics(cx, client, console_topics),
-            has_topics_from_code: false,
+            topics_in_code: &[],
             reach: &ProducerReach::Likely,
         };
 
@@ -182,7 +182,7 @@ impl<'m> Producer<'m> {
             compresses: likely.compresses,
             buffer: None,
             topics: all_known_or_empty(Vec::from_iter(&likely.topics)),
-            has_topics_from_code: false,
+            topics_in_code: &[],
             reach: &likely.reach,
         }
     }
@@ -205,7 +205,7 @@ impl<'m> Producer<'m> {
 
     /// Like [`Self::topic_names`], but empty if the names were only found in source code.
     pub(super) fn configured_topic_names(&self) -> Vec<&'m str> {
-        if self.has_topics_from_code { Vec::new() } else { self.topic_names() }
+        if self.topics_in_code.is_empty() { self.topic_names() } else { Vec::new() }
     }
 
     /// Adds a producer that shares this one's limit. The buffer and the topics stay known only if both know theirs.

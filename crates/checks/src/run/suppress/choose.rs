@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::inline_ignores::Suppressions;
-use super::{configured_ignores, unused_ignores};
+use super::{configured_ignores, later_producers, unused_ignores};
 use crate::base::context::Context;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{self, Code, Diagnostic, Severity};
@@ -128,20 +128,24 @@ impl<'m> Chooser<'m> {
             _ => AcceptedDeletions::default(),
         };
         suppressions.record_warnings(shown.iter().map(|printed| &printed.diagnostic), sources);
+        if let Some(before) = self.before {
+            suppressions.later_producers =
+                later_producers::find(shown.iter().map(|printed| &printed.diagnostic), sources, before);
+        }
         let mut suppressed = Vec::from_iter(shown.extract_if(.., |printed| {
             suppressions.suppress(&printed.diagnostic, model, sources)
                 || deletions.accepts(&printed.diagnostic)
         }));
 
         // A comment also accepts the other diagnostics about the same wrong value. But a problem that the change makes
-        // worse needs a comment that accepts the worse problem.
+        // worse needs a comment that accepts the worse problem, and a later producer needs a comment of its own.
         let diagnostics = || suppressed.iter().map(|printed| &printed.diagnostic);
         let accepted = AcceptedMistakes::new(diagnostics());
         let accepted_as_worse =
             AcceptedMistakes::new(diagnostics().filter(|diagnostic| diagnostic.has_become_worse()));
         suppressed.extend(shown.extract_if(.., |PrintedDiagnostic { diagnostic, .. }| {
             let accepted = if diagnostic.has_become_worse() { &accepted_as_worse } else { &accepted };
-            accepted.accepts_cause_of(diagnostic)
+            accepted.accepts_cause_of(diagnostic) && !suppressions.is_later_producer(diagnostic)
         }));
 
         for PrintedDiagnostic { diagnostic, .. } in shown {

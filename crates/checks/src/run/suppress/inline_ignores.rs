@@ -8,7 +8,8 @@
 //! - A comment that ignores a warning on its own line does not also ignore the error of another node.
 //! - A diagnostic about a change needs a comment that gives a reason and is added by that change, so that the comment
 //!   never hides a later change.
-//! - A comment from before a change does not hide a problem that the change makes worse.
+//! - A comment from before a change does not hide a problem that the change makes worse. At the limit of a broker or
+//!   topic, it does not hide a later producer either.
 
 use super::comment_target::{starts_with_directive, target_line};
 use super::ignore_comment::{SuppressedRule, Suppression};
@@ -29,6 +30,8 @@ pub(super) struct Suppressions {
     by_line: HashMap<(FileId, usize), Vec<usize>>,
     /// The files in which a comment without a reason has no effect.
     files_requiring_reason: HashSet<FileId>,
+    /// The producers' limits that no comment ignored before the change. Empty unless a change is checked.
+    pub(super) later_producers: HashSet<Span>,
 }
 
 impl Suppressions {
@@ -108,6 +111,8 @@ impl Suppressions {
         }
 
         let primary_line = line_of(&diagnostic.primary, sources);
+        let later_producer_line =
+            self.is_later_producer(diagnostic).then(|| sources.line(diagnostic.original_span()));
         let mut ignored_lines = HashSet::default();
         for (label, _) in diagnostic.labels() {
             let line = line_of(label, sources);
@@ -128,13 +133,20 @@ impl Suppressions {
                         continue;
                     }
                     entry.is_used = true;
-                    if suppression.is_new || !diagnostic.is_worsened {
+                    let is_outdated =
+                        diagnostic.is_worsened || later_producer_line.is_some_and(|own| own != line);
+                    if suppression.is_new || !is_outdated {
                         ignored_lines.insert(line);
                     }
                 }
             }
         }
         !ignored_lines.is_empty() && ignored_lines.len() >= comments_needed(diagnostic, model, sources)
+    }
+
+    /// Returns `true` if `diagnostic` is about a producer that no comment ignored before the change.
+    pub(super) fn is_later_producer(&self, diagnostic: &Diagnostic) -> bool {
+        self.later_producers.contains(&diagnostic.original_span())
     }
 
     /// Adds a label at a malformed comment that was meant to suppress `diagnostic`. The comment's own finding is only a
@@ -150,14 +162,17 @@ impl Suppressions {
     }
 
     /// Adds a label at an older comment that no longer suppresses `diagnostic`, because the change makes the problem
-    /// worse.
+    /// worse or adds the producer.
     pub(super) fn label_outdated(&self, diagnostic: &mut Diagnostic, sources: &Sources) {
-        if !diagnostic.is_worsened {
+        let message = if diagnostic.is_worsened {
+            "this change makes the problem worse; to accept that, write a new reason"
+        } else if self.is_later_producer(diagnostic) {
+            "an older comment does not cover this producer; add one at the producer's limit"
+        } else {
             return;
-        }
+        };
         let is_outdated = |suppression: &Suppression| !suppression.is_new && !suppression.is_malformed;
         if let Some(span) = self.find_comment(diagnostic, sources, is_outdated) {
-            let message = "this change makes the problem worse; to accept that, write a new reason";
             diagnostic.related.push(Label { span, message: message.into() });
         }
     }

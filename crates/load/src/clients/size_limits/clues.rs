@@ -26,6 +26,22 @@ const SERVER_KEYS: [&str; 8] = [
     "socketrequestmax",
 ];
 
+const CODECS: [&str; 4] = ["gzip", "snappy", "lz4", "zstd"];
+
+/// The names that Kafka's clients have for a producer's codec. The last one is kcat's `-z`.
+const CODEC_KEYS: [&str; 6] = [
+    "compressiontype",
+    "compressioncodec",
+    "kafkacompress",
+    "producercompression",
+    "batchcompression",
+    " z ",
+];
+
+/// Words that show that the codec after them is not the producer's.
+const OTHER_COMPRESSION_WORDS: [&str; 11] =
+    ["import ", "using ", "http", "header", "envelope", "payload", "body", "json", "csv", "parquet", "table"];
+
 const DEFAULT_BROKER_PORT: u16 = 9092;
 
 /// An address at which a program expects a broker.
@@ -95,12 +111,10 @@ impl OwnerClues {
         self.alters_configs |= has(&["alterconfig", "addconfig"]);
         self.configures_server |= has(&SERVER_KEYS) || has(&["alterconfig"]) || refers_to_server(text);
 
-        // kcat produces with `-P`, consumes with `-C`, and takes its codec from `-z`, which is normalized to `z`.
+        // kcat produces with `-P`, and consumes with `-C`.
         self.produces |= has(&["produce", "acks", "lingerms"]) || text.contains(" -P");
         self.consumes |= has(&["consume", "groupid"]) || text.contains(" -C");
-        let is_about_compression =
-            has(&["compress", "codec", " z "]) || relaxed_name(heading).contains("compress");
-        self.compresses |= is_about_compression && names_codec(&normalized);
+        self.compresses |= names_codec(&normalized) && selects_codec(&normalized, &relaxed_name(heading));
 
         if let Some(profile) = spring_profile(text, heading) {
             self.profile = Some(profile.to_owned());
@@ -181,7 +195,30 @@ fn host_without_port(statement: &str) -> Option<&str> {
 
 /// Returns `true` if `text` contains the lower-case name of a compression codec.
 pub(super) fn names_codec(text: &str) -> bool {
-    contains_any(text, &["gzip", "snappy", "lz4", "zstd"])
+    contains_any(text, &CODECS)
+}
+
+/// Returns `true` if the statement gives the producer a codec. Both texts are normalized by [`relaxed_name`].
+///
+/// A program's own `gzip.compress(data)` does not count, because the producer measures the data after that.
+fn selects_codec(statement: &str, heading: &str) -> bool {
+    // The key may be on the line above, as in `compression:` or `put("compression.type",`.
+    let is_continued = !heading.contains(')')
+        && (heading.contains("compression") || heading.trim_end().ends_with(['(', '[', '{', ',']));
+    let text = if is_continued { [heading, statement].concat() } else { statement.to_owned() };
+    if CODEC_KEYS.iter().filter_map(|key| text.split_once(key)).any(|(_, value)| names_codec(value)) {
+        return true;
+    }
+
+    let Some((_, value)) = text.split_once("compression").or(text.split_once("codec")) else {
+        return false;
+    };
+    // `kafka.Gzip` and `"gzip"` are values, but `GZipStream` and `gzip.open` are not.
+    let is_codec = value.split(|c: char| !c.is_alphanumeric()).any(|word| ends_with_any(word, &CODECS));
+    let mut before_codecs = CODECS.iter().filter_map(|codec| Some(text.rsplit_once(codec)?.0));
+    is_codec
+        && (value.contains("kafka")
+            || before_codecs.any(|before| !contains_any(before, &OTHER_COMPRESSION_WORDS)))
 }
 
 /// Returns `true` if a variable of the container, such as `APP_KAFKA_COMPRESSION`, names a codec for Kafka.

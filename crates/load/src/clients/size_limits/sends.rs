@@ -1,9 +1,8 @@
 //! Finds the topics that a size limit applies to: those that its file sends to, or else those that its JVM module sends to.
 //!
-//! The module is only used for a file below `src/main` that sends nothing itself, and only if each call in
-//! the module's Java, Kotlin, Scala and Groovy files names its topic. A producer's topics may also come from
-//! the settings of Spring, Quarkus, source connectors and Logstash, from `--topic`, and from keys that end in
-//! `topic`.
+//! The module is only used for a file below `src/main` that sends nothing itself or uses Kafka Streams, and only if each call
+//! in the module's Java, Kotlin, Scala and Groovy files names its topic. A producer's topics may also come from the settings
+//! of Spring, Quarkus, source connectors and Logstash, from `--topic`, and from keys that end in `topic`.
 
 use super::libraries::is_jvm_source;
 use super::topics;
@@ -49,7 +48,11 @@ const INDIRECT_SEND_PATTERNS: [&str; 16] = [
 
 /// The source files of JVM modules that may send messages.
 #[derive(Default)]
-pub(super) struct SendingFiles(Vec<FileId>);
+pub(super) struct SendingFiles {
+    files: Vec<FileId>,
+    /// The folders of the modules that have a main class or settings of their own. Any other module may be a library.
+    applications: HashSet<String>,
+}
 
 impl SendingFiles {
     /// Opens the source files that may send messages. Opens nothing unless an open file of some module names a limit.
@@ -59,13 +62,23 @@ impl SendingFiles {
             return senders;
         }
 
-        for name in reader.files.listed(&is_jvm_source).iter().filter(|name| module_folder(name).is_some()) {
+        let settings_files = reader.files.listed(&|name| by_name::APPLICATION_SETTINGS.contains(&name));
+        senders
+            .applications
+            .extend(settings_files.iter().filter_map(|file| module_folder(file)).map(str::to_owned));
+
+        for name in &reader.files.listed(&is_jvm_source) {
+            let Some(module) = module_folder(name) else { continue };
             let Ok(content) = reader.content(name) else { continue };
             let text = content.as_str();
-            let may_send =
-                contains_any(text, &PRODUCER_PATTERNS) || contains_any(text, &INDIRECT_SEND_PATTERNS);
+            if text.contains("@SpringBootApplication") {
+                senders.applications.insert(module.to_owned());
+            }
+            let may_send = contains_any(text, &PRODUCER_PATTERNS)
+                || contains_any(text, &INDIRECT_SEND_PATTERNS)
+                || topics::builds_streams(text);
             if may_send && !reader.files.is_ignored(name) {
-                senders.0.extend(reader.open(name).ok());
+                senders.files.extend(reader.open(name).ok());
             }
         }
         senders
@@ -81,8 +94,12 @@ impl SendingFiles {
         let mut by_file = HashMap::default();
         for file in distinct(files) {
             let name = reader.sources.name(file);
-            let mut sent_to =
-                if by_name::is_source_code(name) { topics::sent_to(&reader.code(file)) } else { Vec::new() };
+            let code = by_name::is_source_code(name).then(|| reader.code(file));
+            // A limit for Kafka Streams also applies to the topologies in other files.
+            let mut sent_to = match code {
+                Some(code) if !topics::builds_streams(code.as_str()) => topics::sent_to(&code),
+                _ => Vec::new(),
+            };
             if sent_to.is_empty() {
                 sent_to =
                     module_folder(name).and_then(|module| by_module.get(module)).cloned().unwrap_or_default();
@@ -95,7 +112,7 @@ impl SendingFiles {
     /// Returns the topics that each module sends to, by the module's folder. Returns no modules if a shared library may send for others.
     fn topics_by_module<'r>(&self, reader: &'r Reader<'_>) -> HashMap<&'r str, Vec<Text>> {
         let mut by_module = HashMap::<&str, Vec<Text>>::default();
-        for &file in &self.0 {
+        for &file in &self.files {
             let Some(module) = module_folder(reader.sources.name(file)) else { continue };
             let code = reader.code(file);
             let sent_to = by_module.entry(module).or_default();
@@ -105,12 +122,10 @@ impl SendingFiles {
             }
         }
 
-        // A module without settings of its own may be a library, which sends on behalf of any other module.
-        let settings_files = reader.files.listed(&|file| file.contains("src/main/resources/application"));
-        let applications: HashSet<&str> =
-            settings_files.iter().filter_map(|file| module_folder(file)).collect();
-        let has_sending_library =
-            by_module.iter().any(|(module, sent_to)| !applications.contains(module) && !sent_to.is_empty());
+        // A library may send on behalf of any other module.
+        let has_sending_library = by_module
+            .iter()
+            .any(|(module, sent_to)| !self.applications.contains(*module) && !sent_to.is_empty());
         if has_sending_library && by_module.len() > 1 {
             by_module.clear();
         }

@@ -9,6 +9,10 @@ use kraftlint_knowledge::neighbour::topic_keys::is_topic_name;
 const SEND_CALLS: [&str; 6] =
     [".send(", ".send_and_wait(", ".produce(", ".Produce(", ".ProduceAsync(", "new ProducerRecord"];
 
+/// Code that builds a topology for Kafka Streams.
+const STREAMS_PATTERNS: [&str; 5] =
+    ["KStream", "StreamsBuilder", "uilder.stream(", ".stream(\"", ".toStream("];
+
 /// Calls whose first argument is the name of a new topic.
 const CREATE_CALLS: [&str; 2] = ["NewTopic(", "TopicBuilder.name("];
 
@@ -16,9 +20,13 @@ const CREATE_CALLS: [&str; 2] = ["NewTopic(", "TopicBuilder.name("];
 pub(super) fn sent_to(code: &Text) -> Vec<Text> {
     let constants = Constants::parse(code.as_str());
     let creates_records = code.as_str().contains("new ProducerRecord");
+    // Other libraries have a `to` as well, as in `tensor.to("cuda")`.
+    let streams_call = builds_streams(code.as_str()).then_some(".to(");
 
     let mut topics = Vec::new();
-    for (offset, call) in SEND_CALLS.iter().flat_map(|call| code.as_str().match_indices(call)) {
+    for (offset, call) in
+        SEND_CALLS.into_iter().chain(streams_call).flat_map(|call| code.as_str().match_indices(call))
+    {
         let arguments = from_first_argument(code, offset);
         let first_argument = arguments.as_str().split([',', ')']).next().unwrap_or_default();
         // `.send(record)` names no topic, because `new ProducerRecord` has already done so.
@@ -28,6 +36,11 @@ pub(super) fn sent_to(code: &Text) -> Vec<Text> {
         topics.push(topic_argument(code, arguments, &constants).unwrap_or(Text::hole(arguments.span())));
     }
     topics
+}
+
+/// Returns `true` if `code` uses Kafka Streams, whose `to` sends to a topic.
+pub(super) fn builds_streams(code: &str) -> bool {
+    contains_any(code, &STREAMS_PATTERNS)
 }
 
 /// Returns the topic that gets the limit at `limit_offset`, if the limit is in the call or method chain that creates the topic.

@@ -120,8 +120,8 @@ pub enum GapKind {
     UnclearProducer(ComparedLimits),
     /// The messages of a producer only fit if they compress well.
     UnclearCompression(ComparedLimits),
-    /// Only some topics accept this many bytes, which a producer allows.
-    UnclearTopics(i64),
+    /// Only some topics accept this many bytes, which a producer allows. The texts name the other topics and their limits.
+    UnclearTopics(i64, Vec<String>),
     /// A topic or broker may accept less than this many bytes, which producers allow.
     UnclearTopicLimit(i64),
     /// A size limit is not a plain number.
@@ -263,11 +263,11 @@ impl GapKind {
         matches!(self, GapKind::UnknownChartVersion | GapKind::UnpinnedChart)
     }
 
-    /// Returns the unset variables, the missing file, the example for a missing `.env`, or the name in
-    /// [`GapKind::UnknownImage`]. A summary lists the names of all similar gaps.
+    /// Returns the unset variables, the missing file, the example for a missing `.env`, the unknown image, or the topics
+    /// with too low a limit. A summary lists the names of all similar gaps.
     pub fn names(&self) -> &[String] {
         match self {
-            GapKind::UnsetVariables(names) => names,
+            GapKind::UnsetVariables(names) | GapKind::UnclearTopics(_, names) => names,
             GapKind::MissingFile(name) | GapKind::MissingDotenv(name) | GapKind::UnknownImage(Some(name)) => {
                 std::slice::from_ref(name)
             }

@@ -5,7 +5,7 @@
 //! `testcases/harness/scenarios/supply/` must perform each action.
 
 use super::{ComparedLimits, GapKind};
-use crate::base::english::{format_rounded_size, format_size, join_names};
+use crate::base::english::{format_rounded_size, format_size, join_all, join_names};
 use crate::base::shell_word::shell_quote;
 use kraftlint_reading::by_name;
 use kraftlint_reading::source::path;
@@ -352,10 +352,14 @@ impl GapKind {
                     format!("If they may not, set its limit to at most {} bytes.", limits.accepted),
                 )
             }
-            GapKind::UnclearTopics(sent) => words(
+            GapKind::UnclearTopics(sent, _) => words(
                 "unclear topic",
-                format!("only some topics accept the {} that a producer allows.", format_size(*sent)),
-                "Make sure that the producer only writes to those topics.",
+                format!(
+                    "a producer allows {}, which is too much for {}.",
+                    format_size(*sent),
+                    if sites.names.is_empty() { "some topics".to_owned() } else { join_all(sites.names) }
+                ),
+                format!("If the producer writes to such a topic, raise that limit to at least {sent} bytes."),
             ),
             GapKind::UnclearTopicLimit(sent) => words(
                 "unclear topic",

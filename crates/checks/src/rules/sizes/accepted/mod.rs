@@ -38,6 +38,11 @@ impl<'m> AcceptedSizes<'m> {
         AcceptedSizes { brokers, inherited, highest_topic_limit, all_topics_override, topics }
     }
 
+    /// Returns the names of all topics but the internal ones. A name may be empty or have a hole.
+    pub(super) fn user_topic_names(&self) -> impl Iterator<Item = &'m str> {
+        self.topics.user_topic_names()
+    }
+
     /// Returns the limits that topics set, except for internal topics.
     pub(super) fn user_topic_limits(&self) -> impl Iterator<Item = AppliedLimit<'m>> {
         self.topics.user_topic_limits()

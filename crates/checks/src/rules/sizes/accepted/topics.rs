@@ -55,6 +55,11 @@ impl<'m> TopicOverrides<'m> {
         *self.by_name.get(name).or(self.by_name.get(ANY_TOPIC))?
     }
 
+    /// Returns the names of all topics but the internal ones. A name may be empty or have a hole.
+    pub(super) fn user_topic_names(&self) -> impl Iterator<Item = &'m str> {
+        self.by_name.keys().copied().filter(|name| !is_internal_topic(name))
+    }
+
     /// Returns the limits that topics set, except for internal topics.
     pub(super) fn user_topic_limits(&self) -> impl Iterator<Item = AppliedLimit<'m>> {
         self.by_name.iter().filter(|(name, _)| !is_internal_topic(name)).filter_map(|(_, limit)| *limit)

@@ -34,7 +34,7 @@ pub(super) fn outcome(cx: &FoundingContext<'_>, facts: &SizeFacts<'_>) -> Foundi
     unknown_limits::known_broker_limit(cx, facts)?;
     unknown_limits::require_no_unclear_commands(cx)?;
     for comparison in comparisons {
-        unclear_fit::require_fit(comparison, limits)?;
+        unclear_fit::require_fit(cx, comparison, limits)?;
     }
     let highest_nearby = unknown_limits::fitting_nearby_producer_limit(limits)?;
     let most_sent = highest_nearby.unwrap_or(0).max(highest_known.unwrap_or(0));

@@ -6,6 +6,7 @@
 use crate::base::diagnostic::gap::ComparedLimits;
 use crate::base::founding_rule::Inconclusive;
 use crate::base::prelude::*;
+use crate::rules::sizes::accepted::AppliedLimit;
 use crate::rules::sizes::comparison::{ClusterLimits, MessageFit, SOCKET_LIMIT, SizeComparison};
 use crate::rules::sizes::producers::Producer;
 use kraftlint_model::clients::size_limits::{LikelyTopic, ProducerDoubt};
@@ -13,6 +14,7 @@ use kraftlint_model::clients::size_limits::{LikelyTopic, ProducerDoubt};
 /// Returns `Ok` if the producer's largest message fits everywhere, or if only plausible compression would make it fit
 /// and there is no doubt that the producer writes to this cluster.
 pub(super) fn require_fit(
+    cx: &Context<'_>,
     comparison: &SizeComparison<'_>,
     limits: &ClusterLimits<'_>,
 ) -> Result<(), Inconclusive> {
@@ -32,7 +34,8 @@ pub(super) fn require_fit(
         });
     }
 
-    let unclear_topics = GapKind::UnclearTopics(comparison.producer.bytes);
+    let unclear_topics =
+        GapKind::UnclearTopics(comparison.producer.bytes, locate_low_limits(cx, comparison, limits));
     match comparison.fit {
         MessageFit::Partly => Err(Inconclusive::missing_input(reason, place, unclear_topics)),
         MessageFit::IfRaised { topic, .. } => {
@@ -57,6 +60,46 @@ pub(super) fn depends_on_compression(
     Inconclusive::beyond_files(describe_comparison(comparison, limits), comparison.producer.place(), kind)
 }
 
+/// Returns a text such as "topic scans (2000000 bytes, topics.sh:3)" for each limit that rejects the producer's messages.
+fn locate_low_limits(
+    cx: &Context<'_>,
+    comparison: &SizeComparison<'_>,
+    limits: &ClusterLimits<'_>,
+) -> Vec<String> {
+    let (producer, accepted) = (comparison.producer, limits.running());
+    let locate = |topics: String, limit: AppliedLimit<'_>| {
+        let (file, line) = cx.sources.line(cx.sources.origin(limit.place()));
+        format!("{topics} ({} bytes, {}:{})", limit.bytes, cx.sources.name(file), line + 1)
+    };
+
+    let (mut located, mut inheriting) = (Vec::new(), Vec::new());
+    for (name, limit) in limits.rejecting_topics(producer) {
+        if matches!(comparison.fit, MessageFit::IfRaised { topic, .. } if topic.name.as_deref() == Some(name))
+        {
+            continue;
+        }
+        match (is_known_name(name), limit.is_topic_limit()) {
+            (true, true) => located.push(locate(format!("topic {name}"), limit)),
+            (false, true) => located.push(locate("a topic".to_owned(), limit)),
+            (true, false) => inheriting.push(name),
+            (false, false) => {}
+        }
+    }
+    if let Some(inherited) = accepted.inherited.filter(|limit| limit.bytes < producer.bytes) {
+        let examples = if inheriting.is_empty() {
+            String::new()
+        } else {
+            format!(", such as {}", join_names(&inheriting))
+        };
+        located.push(locate("topics with the brokers' limit".to_owned(), inherited) + &examples);
+    }
+    located
+}
+
+fn is_known_name(topic: &str) -> bool {
+    !topic.is_empty() && !topic.has_hole()
+}
+
 /// Returns the producer's limit, with the limit that rejects its messages or else the lowest limit of the cluster.
 fn compared_limits(comparison: &SizeComparison<'_>, limits: &ClusterLimits<'_>) -> ComparedLimits {
     let accepted = comparison.bottleneck().unwrap_or(limits.lowest_bytes());
@@ -70,7 +113,15 @@ fn describe_comparison(comparison: &SizeComparison<'_>, limits: &ClusterLimits<'
     match comparison.fit {
         MessageFit::Everywhere => {}
         MessageFit::Nowhere { limit, .. } => clauses.push(accepted.describe(limit)),
-        MessageFit::Partly => clauses.extend(describe_range_of_limits(producer, limits)),
+        MessageFit::Partly => {
+            clauses.extend(describe_range_of_limits(producer, limits));
+            let low_topics = limits.rejecting_topics(producer);
+            let names =
+                Vec::from_iter(low_topics.iter().map(|(name, _)| *name).filter(|name| is_known_name(name)));
+            if !names.is_empty() {
+                clauses.push(format!("the limit is too low for {}", join_names(&names)));
+            }
+        }
         MessageFit::IfRaised { topic, limit } => {
             clauses.push(format!("{}, but {}", accepted.describe(limit), describe_likely_topic(topic)));
         }

@@ -2,7 +2,8 @@
 //! key.
 
 use crate::base::prelude::*;
-use kraftlint_model::uncertainty::doubts::{Doubt, DoubtTarget, DoubtedClaim, DoubtedProgram};
+use kraftlint_knowledge::neighbour::variables::is_message_size_limit;
+use kraftlint_model::uncertainty::doubts::{Doubt, DoubtCause, DoubtTarget, DoubtedClaim, DoubtedProgram};
 
 /// Returns `true` if the finding names a key that `program` does not set, or points at the program as a whole because a
 /// variable or setting is missing.
@@ -22,6 +23,10 @@ pub(super) fn doubt_about_unset_key(finding: &Finding, cx: &Context<'_>) -> Opti
     let doubts = cx.model.doubts_of(node).chain(cx.model.doubts.about(DoubtTarget::Node(node.node_ref)));
     for doubt in doubts.filter(|doubt| doubt.about == DoubtedClaim::Aspect(DoubtAspect::Settings)) {
         let Some(key) = doubt.subject.as_deref().filter(|key| finding.has_key(key)) else { continue };
+        // Code is only searched for `message.max.bytes` because librdkafka's clients have a limit of that name.
+        if doubt.cause == DoubtCause::Code && is_message_size_limit(key) {
+            continue;
+        }
         let program = DoubtedProgram::Node(node.node_ref);
         if lacks_key(program, key, cx.model) {
             let file = path::file_name(cx.sources.name(cx.sources.origin(doubt.place?).file));

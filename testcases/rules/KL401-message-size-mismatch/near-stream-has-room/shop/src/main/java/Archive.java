@@ -1,0 +1,3 @@
+class Archive {
+  void build(Topologies topologies) { topologies.builder().stream("raw").to("events"); }
+}

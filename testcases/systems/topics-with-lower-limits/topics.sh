@@ -1,0 +1,4 @@
+kafka-topics.sh --bootstrap-server localhost:9092 --create --topic videos --config max.message.bytes=9000000
+kafka-topics.sh --bootstrap-server localhost:9092 --create --topic photos --config max.message.bytes=4000000
+kafka-topics.sh --bootstrap-server localhost:9092 --create --topic icons --config max.message.bytes=200000
+kafka-topics.sh --bootstrap-server localhost:9092 --create --topic events
