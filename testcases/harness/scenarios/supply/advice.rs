@@ -264,6 +264,11 @@ fn of_unused_things() -> Vec<Way> {
             with_other_topic,
             |at| edited(at, "topics.tf", "2000000", "5000000"),
         ),
+        way(
+            "If the producer writes to such a topic, raise that limit to at least 5000000 bytes",
+            with_small_topic,
+            |at| edited(at, "topics.sh", "2000000", "5000000"),
+        ),
         way("in that controller's listener", with_other_interface, |at| {
             edited(at, "c0/server.properties", "admin.example.net", "c0.example.net")
         }),
@@ -622,6 +627,13 @@ fn with_compression() -> String {
 fn with_other_producer() -> String {
     form("properties")
         + "=== send.py\nfrom kafka import KafkaProducer\nKafkaProducer(bootstrap_servers='far.example.org:9092', max_request_size=9000000)\n"
+}
+
+fn with_small_topic() -> String {
+    form("compose")
+        + "=== send.py\nKafkaProducer(max_request_size=5000000)\n=== topics.sh\n\
+           kafka-topics.sh --bootstrap-server b7:9092 --create --topic scans\n\
+           kafka-topics.sh --bootstrap-server b7:9092 --create --topic icons --config max.message.bytes=2000000\n"
 }
 
 fn with_other_topic() -> String {

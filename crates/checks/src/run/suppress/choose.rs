@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::inline_ignores::Suppressions;
-use super::{configured_ignores, later_producers, unused_ignores};
+use super::{configured_ignores, unused_ignores};
 use crate::base::context::Context;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{self, Code, Diagnostic, Severity};
@@ -129,8 +129,11 @@ impl<'m> Chooser<'m> {
         };
         suppressions.record_warnings(shown.iter().map(|printed| &printed.diagnostic), sources);
         if let Some(before) = self.before {
-            suppressions.later_producers =
-                later_producers::find(shown.iter().map(|printed| &printed.diagnostic), sources, before);
+            suppressions.record_later_producers(
+                shown.iter().map(|printed| &printed.diagnostic),
+                sources,
+                before,
+            );
         }
         let mut suppressed = Vec::from_iter(shown.extract_if(.., |printed| {
             suppressions.suppress(&printed.diagnostic, model, sources)

@@ -15,6 +15,8 @@ use super::comment_target::{starts_with_directive, target_line};
 use super::ignore_comment::{SuppressedRule, Suppression};
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{Code, Diagnostic, Label, Severity};
+use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
+use crate::base::lookups::size_limits::MESSAGE_MAX_BYTES;
 use kraftlint_model::Model;
 use kraftlint_reading::comment_signs;
 use kraftlint_reading::hash::{HashMap, HashSet};
@@ -31,7 +33,7 @@ pub(super) struct Suppressions {
     /// The files in which a comment without a reason has no effect.
     files_requiring_reason: HashSet<FileId>,
     /// The producers' limits that no comment ignored before the change. Empty unless a change is checked.
-    pub(super) later_producers: HashSet<Span>,
+    later_producers: HashSet<Span>,
 }
 
 impl Suppressions {
@@ -100,6 +102,25 @@ impl Suppressions {
                 }
             }
         }
+    }
+
+    /// Records the producers in `diagnostics` that no comment ignored `before`. Call this before [`Self::suppress`].
+    ///
+    /// Each finding about a producer also labels the limit of the broker or topic, so a comment there covers all
+    /// producers. Only the earlier revision shows which of them the comment was written for.
+    pub(super) fn record_later_producers<'d>(
+        &mut self,
+        diagnostics: impl Iterator<Item = &'d Diagnostic>,
+        sources: &'d Sources,
+        before: &Revision,
+    ) {
+        let ignored = before.ignored_findings.iter().flat_map(Diagnostic::with_notes);
+        let mut earlier = reported_limits(ignored, &before.report.sources);
+        let mut later = reported_limits(diagnostics, sources);
+        for is_same in PAIRINGS {
+            later.retain(|new| earlier.extract_if(.., |old| is_same(old, new)).next().is_none());
+        }
+        self.later_producers = later.iter().map(|limit| limit.place).collect();
     }
 
     /// Returns `true` if the comments at its labels suppress `diagnostic`.
@@ -210,6 +231,47 @@ impl<'s> CommentText<'s> {
         let file = sources.name(suppression.comment.file);
         [CommentText::InFile { file, text: text.clone() }, CommentText::Anywhere(text)]
     }
+}
+
+/// A producer's limit that has a finding.
+struct ReportedLimit<'r> {
+    place: Span,
+    file: &'r str,
+    clients: Vec<&'r str>,
+    value: String,
+}
+
+/// The ways to recognise a limit in another revision, in order: it is unchanged, has another value, or has moved.
+const PAIRINGS: [fn(&ReportedLimit<'_>, &ReportedLimit<'_>) -> bool; 3] = [
+    |old, new| old.file == new.file && old.clients == new.clients && old.value == new.value,
+    |old, new| old.file == new.file && old.clients == new.clients,
+    |old, new| old.value == new.value,
+];
+
+/// Returns each limit of a producer once, although it may have a finding in several clusters or stages.
+fn reported_limits<'r>(
+    diagnostics: impl Iterator<Item = &'r Diagnostic>,
+    sources: &'r Sources,
+) -> Vec<ReportedLimit<'r>> {
+    let mut seen = HashSet::default();
+    let mut limits = Vec::new();
+    for diagnostic in diagnostics.filter(|diagnostic| is_about_producer(diagnostic)) {
+        let place = diagnostic.original_span();
+        if seen.insert(place) {
+            let (file, value) = (sources.name(place.file), sources.text(place).into_owned());
+            limits.push(ReportedLimit { place, file, clients: diagnostic.party_names(), value });
+        }
+    }
+    limits
+}
+
+fn is_about_producer(diagnostic: &Diagnostic) -> bool {
+    let key = diagnostic.keys.first().map(String::as_str);
+    // KL403 uses librdkafka's name for the limit of such a producer.
+    matches!(
+        (diagnostic.code, key),
+        (Code::KL401 | Code::KL403, Some(MAX_REQUEST_SIZE)) | (Code::KL403, Some(MESSAGE_MAX_BYTES))
+    )
 }
 
 /// Returns `true` if `entry` ignores a warning about some nodes, while `diagnostic` is an error about another node.

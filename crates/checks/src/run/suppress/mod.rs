@@ -6,5 +6,4 @@ mod comment_target;
 mod configured_ignores;
 mod ignore_comment;
 mod inline_ignores;
-mod later_producers;
 mod unused_ignores;
