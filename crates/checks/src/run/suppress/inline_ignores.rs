@@ -8,12 +8,15 @@
 //! - A comment that ignores a warning on its own line does not also ignore the error of another node.
 //! - A diagnostic about a change needs a comment that gives a reason and is added by that change, so that the comment
 //!   never hides a later change.
-//! - A comment from before a change does not hide a problem that the change makes worse.
+//! - A comment from before a change does not hide a problem that the change makes worse. At the limit of a broker or
+//!   topic, it does not hide a later producer either.
 
 use super::comment_target::{starts_with_directive, target_line};
 use super::ignore_comment::{SuppressedRule, Suppression};
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::{Code, Diagnostic, Label, Severity};
+use crate::base::lookups::client_limits::MAX_REQUEST_SIZE;
+use crate::base::lookups::size_limits::MESSAGE_MAX_BYTES;
 use kraftlint_model::Model;
 use kraftlint_reading::comment_signs;
 use kraftlint_reading::hash::{HashMap, HashSet};
@@ -29,6 +32,8 @@ pub(super) struct Suppressions {
     by_line: HashMap<(FileId, usize), Vec<usize>>,
     /// The files in which a comment without a reason has no effect.
     files_requiring_reason: HashSet<FileId>,
+    /// The producers' limits that no comment ignored before the change. Empty unless a change is checked.
+    later_producers: HashSet<Span>,
 }
 
 impl Suppressions {
@@ -99,6 +104,25 @@ impl Suppressions {
         }
     }
 
+    /// Records the producers in `diagnostics` that no comment ignored `before`. Call this before [`Self::suppress`].
+    ///
+    /// Each finding about a producer also labels the limit of the broker or topic, so a comment there covers all
+    /// producers. Only the earlier revision shows which of them the comment was written for.
+    pub(super) fn record_later_producers<'d>(
+        &mut self,
+        diagnostics: impl Iterator<Item = &'d Diagnostic>,
+        sources: &'d Sources,
+        before: &Revision,
+    ) {
+        let ignored = before.ignored_findings.iter().flat_map(Diagnostic::with_notes);
+        let mut earlier = reported_limits(ignored, &before.report.sources);
+        let mut later = reported_limits(diagnostics, sources);
+        for is_same in PAIRINGS {
+            later.retain(|new| earlier.extract_if(.., |old| is_same(old, new)).next().is_none());
+        }
+        self.later_producers = later.iter().map(|limit| limit.place).collect();
+    }
+
     /// Returns `true` if the comments at its labels suppress `diagnostic`.
     ///
     /// Also sets `is_at_finding` on those comments, and `is_used` on each entry that applies to the diagnostic.
@@ -108,6 +132,8 @@ impl Suppressions {
         }
 
         let primary_line = line_of(&diagnostic.primary, sources);
+        let later_producer_line =
+            self.is_later_producer(diagnostic).then(|| sources.line(diagnostic.original_span()));
         let mut ignored_lines = HashSet::default();
         for (label, _) in diagnostic.labels() {
             let line = line_of(label, sources);
@@ -128,13 +154,20 @@ impl Suppressions {
                         continue;
                     }
                     entry.is_used = true;
-                    if suppression.is_new || !diagnostic.is_worsened {
+                    let is_outdated =
+                        diagnostic.is_worsened || later_producer_line.is_some_and(|own| own != line);
+                    if suppression.is_new || !is_outdated {
                         ignored_lines.insert(line);
                     }
                 }
             }
         }
         !ignored_lines.is_empty() && ignored_lines.len() >= comments_needed(diagnostic, model, sources)
+    }
+
+    /// Returns `true` if `diagnostic` is about a producer that no comment ignored before the change.
+    pub(super) fn is_later_producer(&self, diagnostic: &Diagnostic) -> bool {
+        self.later_producers.contains(&diagnostic.original_span())
     }
 
     /// Adds a label at a malformed comment that was meant to suppress `diagnostic`. The comment's own finding is only a
@@ -150,14 +183,17 @@ impl Suppressions {
     }
 
     /// Adds a label at an older comment that no longer suppresses `diagnostic`, because the change makes the problem
-    /// worse.
+    /// worse or adds the producer.
     pub(super) fn label_outdated(&self, diagnostic: &mut Diagnostic, sources: &Sources) {
-        if !diagnostic.is_worsened {
+        let message = if diagnostic.is_worsened {
+            "this change makes the problem worse; to accept that, write a new reason"
+        } else if self.is_later_producer(diagnostic) {
+            "an older comment does not cover this producer; add one at the producer's limit"
+        } else {
             return;
-        }
+        };
         let is_outdated = |suppression: &Suppression| !suppression.is_new && !suppression.is_malformed;
         if let Some(span) = self.find_comment(diagnostic, sources, is_outdated) {
-            let message = "this change makes the problem worse; to accept that, write a new reason";
             diagnostic.related.push(Label { span, message: message.into() });
         }
     }
@@ -195,6 +231,47 @@ impl<'s> CommentText<'s> {
         let file = sources.name(suppression.comment.file);
         [CommentText::InFile { file, text: text.clone() }, CommentText::Anywhere(text)]
     }
+}
+
+/// A producer's limit that has a finding.
+struct ReportedLimit<'r> {
+    place: Span,
+    file: &'r str,
+    clients: Vec<&'r str>,
+    value: String,
+}
+
+/// The ways to recognise a limit in another revision, in order: it is unchanged, has another value, or has moved.
+const PAIRINGS: [fn(&ReportedLimit<'_>, &ReportedLimit<'_>) -> bool; 3] = [
+    |old, new| old.file == new.file && old.clients == new.clients && old.value == new.value,
+    |old, new| old.file == new.file && old.clients == new.clients,
+    |old, new| old.value == new.value,
+];
+
+/// Returns each limit of a producer once, although it may have a finding in several clusters or stages.
+fn reported_limits<'r>(
+    diagnostics: impl Iterator<Item = &'r Diagnostic>,
+    sources: &'r Sources,
+) -> Vec<ReportedLimit<'r>> {
+    let mut seen = HashSet::default();
+    let mut limits = Vec::new();
+    for diagnostic in diagnostics.filter(|diagnostic| is_about_producer(diagnostic)) {
+        let place = diagnostic.original_span();
+        if seen.insert(place) {
+            let (file, value) = (sources.name(place.file), sources.text(place).into_owned());
+            limits.push(ReportedLimit { place, file, clients: diagnostic.party_names(), value });
+        }
+    }
+    limits
+}
+
+fn is_about_producer(diagnostic: &Diagnostic) -> bool {
+    let key = diagnostic.keys.first().map(String::as_str);
+    // KL403 uses librdkafka's name for the limit of such a producer.
+    matches!(
+        (diagnostic.code, key),
+        (Code::KL401 | Code::KL403, Some(MAX_REQUEST_SIZE)) | (Code::KL403, Some(MESSAGE_MAX_BYTES))
+    )
 }
 
 /// Returns `true` if `entry` ignores a warning about some nodes, while `diagnostic` is an error about another node.
