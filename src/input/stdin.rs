@@ -56,6 +56,10 @@ impl Files for FilesWithStdin {
         self.outside_checkout(name, sparse::is_executable).unwrap_or_else(|| self.disk.is_executable(name))
     }
 
+    fn is_small_text(&self, name: &str) -> bool {
+        self.stdin_for(name).is_some() || self.disk.is_small_text(name)
+    }
+
     fn kind(&self, name: &str) -> Kind {
         if self.stdin_for(name).is_some() {
             return Kind::File;

@@ -190,7 +190,7 @@ fn group_nodes(
     release::share_from_installers(&reader.sources, model, &clusters);
     release::narrow_by_cluster(&mut model.nodes, &clusters);
     setup_scripts::formats::assign_to_nodes(reader, model, &clusters);
-    setup_scripts::unit_ids::fill_in(reader, model, &clusters);
+    setup_scripts::sourced_ids::fill_in(reader, model, &clusters);
     setup_scripts::directory_ids::record_generated_ids(&reader.sources, model);
     clusters
 }
@@ -246,8 +246,13 @@ fn account_for_files(
     model.selection.contradictions = std::mem::take(&mut server_files.contradictions);
 
     // Whatever has roles or voters, and is neither a node nor reported by now, was overlooked.
-    model.selection.overlooked =
-        overlooked_nodes::find_overlooked(reader, model, &platforms.manifests, containers);
+    model.selection.overlooked = overlooked_nodes::find_overlooked(
+        reader,
+        model,
+        &platforms.manifests,
+        containers,
+        &found.unrecognised,
+    );
     if model.nodes.iter().any(|node| node.unknown_image_span.is_some())
         || !model.selection.overlooked.is_empty()
     {

@@ -123,6 +123,10 @@ impl Files for SplitView<'_> {
         Ok(file.text.clone().into_bytes())
     }
 
+    fn is_small_text(&self, name: &str) -> bool {
+        self.is_in_pasted_text(name) || self.underlying.is_small_text(name)
+    }
+
     fn kind(&self, name: &str) -> Kind {
         if !self.is_in_pasted_text(name) {
             return self.underlying.kind(name);

@@ -195,7 +195,7 @@ impl<'r> Run<'r> {
     fn add_change_findings(&mut self, mut change_findings: Sink) {
         let Run { before: Some(before), loaded, findings, .. } = self else { return };
         deletions::point_at_earlier_files(&mut change_findings, &before.report.sources, &mut loaded.sources);
-        changes::cluster_id_changed::advise_earlier_id(findings, &change_findings);
+        changes::cluster_id_changed::advise_earlier_id(findings, &change_findings, &loaded.model);
         changes::erases_data::command::hide_duplicate_script_findings(findings, &change_findings);
         consequences::mark(&mut change_findings, &loaded.sources);
         findings.append(&mut change_findings);

@@ -43,6 +43,26 @@ pub fn is_application_code(file: &str) -> bool {
     has_code && !is_build_script && !words(file).any(is_operations_word)
 }
 
+/// Returns `true` if the name shows that a file deploys no settings: it is prose, a log, source code, or an asset such as an image.
+pub fn is_prose_code_or_asset(file: &str) -> bool {
+    const PROSE: &str =
+        "adoc asciidoc diff htm html ipynb log markdown md mdx org out patch qmd rmd rst tex txt wiki";
+    const CODE: &str =
+        "clj css cxx dart erl fs h hpp hs jsx less lua m pl pyi scss svelte swift tsx vb vue zig";
+    const ASSETS: &str = "class crt gif gz ico jar jks jpeg jpg key lock map p12 pdf pem png pyc snap svg ttf webp woff woff2 zip";
+    const PROSE_NAMES: [&str; 6] = ["changelog", "changes", "history", "notes", "readme", "todo"];
+
+    // `server.properties.txt` is a configuration file despite its extension.
+    if super::split_after_extension(file).is_some_and(|(_, suffix)| suffix == ".txt") {
+        return false;
+    }
+    let (name, extension) = (path::file_name(file), extension(file));
+    let mut extensions = [PROSE, CODE, ASSETS].into_iter().flat_map(str::split_ascii_whitespace);
+    is_source_code_or_sql(file)
+        || is_any_of(name, &PROSE_NAMES)
+        || extensions.any(|known| known.eq_ignore_ascii_case(extension))
+}
+
 /// Returns `true` for Java or Kotlin source code.
 pub fn is_java_or_kotlin(file: &str) -> bool {
     matches!(extension(file), "java" | "kt")

@@ -10,6 +10,18 @@ use super::{Candidate, FileContent, ReadError, path};
 /// The result of [`Files::discover`]: the files to read, and the paths that could not be opened.
 pub(super) type DiscoveredFiles = (Vec<Candidate>, Vec<(String, ReadError)>);
 
+/// The size of the largest file that [`Files::is_small_text`] accepts.
+const SMALL_TEXT_LIMIT: u64 = 256 * 1024;
+
+/// The number of bytes at the start of a file that decide whether it is binary.
+pub(super) const HEAD_LENGTH: usize = 512;
+
+/// Implements [`Files::is_small_text`] for a file of `size` bytes that starts with `head`.
+pub(super) fn looks_like_small_text(size: u64, head: &[u8]) -> bool {
+    // Text in UTF-16 has NUL bytes too, but no NUL characters.
+    size <= SMALL_TEXT_LIMIT && !head.chunks(2).take(HEAD_LENGTH / 2).any(|unit| unit == [0, 0])
+}
+
 /// Access to files. Paths use `/` and are normalised by [`path::join`]; they are relative to the working
 /// directory, or absolute.
 pub trait Files: Sync {
@@ -18,6 +30,11 @@ pub trait Files: Sync {
     /// # Errors
     /// If the file is missing, not a regular file, outside the roots, too large or unreadable.
     fn read(&self, path: &str) -> Result<Vec<u8>, ReadError>;
+
+    /// Returns `true` if the file at `path` is readable, small and not binary, so that a search may read it on speculation.
+    fn is_small_text(&self, path: &str) -> bool {
+        self.read(path).is_ok_and(|bytes| looks_like_small_text(bytes.len() as u64, &bytes))
+    }
 
     /// Returns the type of what is at `path`, following links.
     fn kind(&self, path: &str) -> Kind;

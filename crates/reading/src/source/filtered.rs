@@ -34,6 +34,10 @@ impl<F: Fn(&str) -> bool + Sync> Files for FilteredFiles<'_, F> {
         self.inner.read(name)
     }
 
+    fn is_small_text(&self, name: &str) -> bool {
+        self.inner.is_small_text(name)
+    }
+
     fn kind(&self, name: &str) -> Kind {
         self.inner.kind(name)
     }

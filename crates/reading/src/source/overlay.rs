@@ -38,6 +38,10 @@ impl Files for OverlayFiles<'_> {
         self.base.is_executable(name)
     }
 
+    fn is_small_text(&self, name: &str) -> bool {
+        self.changed.contains_key(name) || self.base.is_small_text(name)
+    }
+
     fn kind(&self, name: &str) -> Kind {
         if self.added.iter().any(|added| added == name) { Kind::File } else { self.base.kind(name) }
     }

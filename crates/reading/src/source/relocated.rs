@@ -49,6 +49,10 @@ impl Files for RelocatedFiles<'_> {
         self.base.read(&self.to_real(name))
     }
 
+    fn is_small_text(&self, name: &str) -> bool {
+        self.base.is_small_text(&self.to_real(name))
+    }
+
     fn kind(&self, name: &str) -> Kind {
         self.base.kind(&self.to_real(name))
     }

@@ -11,6 +11,7 @@ use super::repairs::RepairedNodes;
 use super::undo::accept_if_disk_has;
 use crate::base::changes::view::NodePair;
 use crate::base::english::capitalized;
+use crate::base::finding::FindingMessage;
 use crate::base::prelude::*;
 use crate::base::wording::generated::{GeneratedPart, controlling_input};
 use kraftlint_knowledge::kafka::cluster_id::{self, IdSource, NodeClusterId};
@@ -148,17 +149,44 @@ fn advice(
     format!("{undo} Otherwise {}", restore(&format!("the id that it has{likely}")))
 }
 
-/// Replaces the advice of each KL130 finding (cluster ids differ) in a cluster for which `change_findings` has KL951.
+/// Makes each KL130 finding (cluster ids differ) blame the nodes for which `change_findings` has KL951.
 ///
-/// KL130 advises the id of the majority, which may be the id that this change has just mistyped.
-pub(crate) fn advise_earlier_id(findings: &mut [Finding], change_findings: &[Finding]) {
-    let changed = change_findings.iter().filter(|finding| finding.code == Code::KL951);
-    let clusters: HashSet<_> = changed.filter_map(|finding| finding.cluster).collect();
-
+/// KL130 sides with the majority, whose id may be the one that this change has just mistyped.
+pub(crate) fn advise_earlier_id(findings: &mut [Finding], change_findings: &[Finding], model: &Model) {
     for finding in findings.iter_mut().filter(|finding| finding.code == Code::KL130) {
-        if finding.cluster.is_some_and(|cluster| clusters.contains(&cluster)) {
-            finding.advice.truncate(1);
-            finding.advice.push("Give every node the id that the cluster had before this change.".into());
+        let is_changed_id =
+            |change: &&Finding| change.code == Code::KL951 && change.cluster == finding.cluster;
+        let changes = Vec::from_iter(change_findings.iter().filter(is_changed_id));
+        if changes.is_empty() {
+            continue;
         }
+        finding.advice.truncate(1);
+        finding.advice.push("Give every node the id that the cluster had before this change.".into());
+        point_at_changed_id(finding, &changes, model);
+    }
+}
+
+/// Moves the primary label of the `mismatch` to an id that one of the `changes` reports, unless it is at such an id already.
+fn point_at_changed_id(mismatch: &mut Finding, changes: &[&Finding], model: &Model) {
+    let is_changed = |span: Span| {
+        changes.iter().flat_map(|change| change.labels()).any(|(label, _)| label.span.contains(span))
+    };
+    if is_changed(mismatch.primary.span) {
+        return;
+    }
+    // The fix would give the new id to the nodes that still have the right one.
+    mismatch.fixes.clear();
+    let Some(label) = mismatch.related.iter_mut().find(|label| is_changed(label.span)) else { return };
+    mismatch.identity.fingerprint_file.get_or_insert(mismatch.primary.span.file);
+    std::mem::swap(&mut mismatch.primary, label);
+
+    let nodes = mismatch.nodes.iter().filter_map(|node| model.node(*node));
+    let (changed, unchanged): (Vec<&Node>, Vec<&Node>) =
+        nodes.partition(|node| changes.iter().any(|change| change.nodes.contains(&node.node_ref)));
+    if !changed.is_empty() && !unchanged.is_empty() {
+        let verb = if changed.len() == 1 { "has" } else { "have" };
+        let message =
+            format!("{} {verb} a different cluster id from {}", join_nodes(changed), join_nodes(unchanged));
+        mismatch.message = FindingMessage::new(message);
     }
 }

@@ -2,7 +2,10 @@
 
 use super::line_ends;
 use crate::shared::prelude::*;
+use crate::shared::shell::sourced_paths::{self, MAX_SOURCED_FILES};
 use kraftlint_knowledge::java;
+use kraftlint_knowledge::kafka::mention;
+use kraftlint_knowledge::kafka::version::NamedReleases;
 use kraftlint_model::{ComposeUpCall, ScriptFile};
 
 /// Whether a script is checked as a script for Kafka.
@@ -14,11 +17,17 @@ pub(super) enum ScriptSubject {
 
 /// Collects the facts about the script `file`. `compose_starts` are its commands that start a known Compose project.
 pub(super) fn read(
-    reader: &Reader<'_>,
+    reader: &mut Reader<'_>,
     file: FileId,
     compose_starts: Vec<ComposeUpCall>,
     subject: ScriptSubject,
 ) -> ScriptFile {
+    let mut releases = reader.mentioned_releases(file);
+    // A container has its release from its image, and its own files to source.
+    if !reader.scripts_in_containers.contains(&file) && reader.mentions(file, &["kafka", "KAFKA"]) {
+        releases.extend(sourced_releases(reader, file));
+    }
+
     let (source, actions) = (reader.sources.file(file), reader.script(file));
     let is_for_kafka = subject == ScriptSubject::Kafka;
     ScriptFile {
@@ -35,11 +44,42 @@ pub(super) fn read(
         certificates: actions.certificates(),
         deploys_stack: actions.commands.iter().any(deploys_swarm_stack),
         starts: compose_starts,
-        releases: reader.mentioned_releases(file),
+        releases,
         java_releases: if is_for_kafka { java_releases(&reader.code(file)) } else { Vec::new() },
         parsed: reader.script_with_messages(file),
         actions,
     }
+}
+
+/// Returns the Kafka releases in the files that the script `file` sources, directly or through other files.
+fn sourced_releases(reader: &mut Reader<'_>, file: FileId) -> Vec<(Span, NamedReleases)> {
+    let folder = path::parent(reader.sources.name(file)).to_owned();
+    let mut releases = Vec::new();
+    let (mut pending, mut followed) = (vec![file], 0);
+    while let Some(file) = pending.pop() {
+        let script = reader.script(file);
+        let sources = script
+            .commands
+            .iter()
+            .enumerate()
+            .filter(|(_, command)| sourced_paths::written_path(command).is_some());
+        for (index, command) in sources.take(MAX_SOURCED_FILES - followed) {
+            followed += 1;
+            let earlier = script.commands.get(..index).unwrap_or_default();
+            let Some(path) = sourced_paths::find_sourced_file(reader, command, earlier, &folder) else {
+                continue;
+            };
+            let names_release =
+                || reader.content(&path).is_ok_and(|text| !mention::find_releases(text.as_str()).is_empty());
+            if (reader.is_script(&path) || names_release())
+                && let Ok(sourced) = reader.open(&path)
+            {
+                releases.extend(reader.mentioned_releases(sourced));
+                pending.push(sourced);
+            }
+        }
+    }
+    releases
 }
 
 /// Returns the settings of the systemd unit `file`, followed by those of its drop-in files. Returns nothing for any other file.

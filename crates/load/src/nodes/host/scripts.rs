@@ -124,9 +124,9 @@ fn has_truncated_docker_run(script: &Script) -> bool {
 }
 
 /// Adds the units that were rendered for a host, and the shell scripts of containers that are not in the model yet.
-fn add_rendered_units_and_container_scripts(reader: &Reader<'_>, model: &mut Model) {
-    for unit in &reader.rendered_units {
-        model.scripts.push(script_files::read(reader, *unit, Vec::new(), ScriptSubject::Kafka));
+fn add_rendered_units_and_container_scripts(reader: &mut Reader<'_>, model: &mut Model) {
+    for unit in reader.rendered_units.clone() {
+        model.scripts.push(script_files::read(reader, unit, Vec::new(), ScriptSubject::Kafka));
     }
 
     let is_unread_shell_script = |file: &FileId| {

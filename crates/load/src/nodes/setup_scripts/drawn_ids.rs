@@ -57,7 +57,19 @@ fn is_executed_per_node(script: &Script, runs: &[&FormatRun<'_>], nodes: &[&Node
 
 /// Returns `true` if each of `nodes` is known to be on another machine than the next.
 pub(super) fn are_on_separate_machines(nodes: &[&Node]) -> bool {
-    nodes.iter().zip(nodes.iter().skip(1)).all(|(node, next)| node.is_on_other_machine_than(next))
+    let mut neighbours = nodes.iter().zip(nodes.iter().skip(1));
+    neighbours.all(|(node, next)| node.is_on_other_machine_than(next) || have_own_role_and_host(node, next))
+}
+
+/// Returns `true` for nodes with different roles that seem to have a host each. No port can prove that, because each role has its own.
+fn have_own_role_and_host(node: &Node, other: &Node) -> bool {
+    if node.is_controller() == other.is_controller() {
+        return false;
+    }
+    match node.machine_address().zip(other.machine_address()) {
+        Some((own, theirs)) => own != theirs,
+        None => node.quorum_spans_hosts(),
+    }
 }
 
 /// Returns the span of the cluster id of `format`, if the id is random or unknown.
@@ -68,8 +80,13 @@ fn non_literal_id_span(format: &FormatCall) -> Option<Span> {
     }
 }
 
+/// Returns `true` if `script` always generates the `value` that it assigns to a variable.
+pub(super) fn is_generated(script: &Script, value: &Text) -> bool {
+    id_generators(script, value.span()).iter().any(|generator| !generator.is_conditional)
+}
+
 /// Returns `true` if a format command is neither in a loop nor run by a program such as `xargs` or `pssh`.
-fn runs_once(command: &Command) -> bool {
+pub(super) fn runs_once(command: &Command) -> bool {
     let program = command.program();
     !command.is_repeated && (program.starts_with("kafka-storage") || script::is_shell(program))
 }

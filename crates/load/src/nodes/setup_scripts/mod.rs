@@ -12,4 +12,4 @@ pub(crate) mod formats;
 mod nearby;
 pub(crate) mod other_files;
 mod script_nodes;
-pub(crate) mod unit_ids;
+pub(crate) mod sourced_ids;

@@ -4,14 +4,17 @@
 
 pub(crate) mod deletions;
 pub(crate) mod reports;
+mod started;
 pub(crate) mod unusual_names;
 
 use crate::shared::files::reader::contains_any_word;
 use crate::shared::image::dockerfiles::is_main_dockerfile;
 use crate::shared::prelude::*;
+use crate::shared::properties::identity_keys::ROLE_AND_VOTER_KEYWORDS;
 use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::source::{
-    FileContent, ReadError, is_cloud_config, is_user_data, role_of_named_file, tracking_unknown_error,
+    FileContent, ReadError, is_cloud_config, is_user_data, role_of, role_of_named_file,
+    tracking_unknown_error,
 };
 
 /// The files below the roots, which are the paths that the user has asked to check.
@@ -24,6 +27,8 @@ pub(crate) struct FoundFiles {
     pub(crate) named_by_user: HashSet<FileId>,
     /// The files that were skipped because git could not say whether it tracks them.
     pub(crate) gitignored: Vec<String>,
+    /// The files of no known format that mention roles or voters. They are not opened, because a later phase may still read them.
+    pub(crate) unrecognised: Vec<String>,
 }
 
 impl FoundFiles {
@@ -52,11 +57,13 @@ pub(crate) fn find_files(
             discovery.add(Candidate { path: name, role: Role::Yaml, named: true }, file);
         }
     }
-    for (candidate, file) in find_by_content(reader, roots) {
-        discovery.add(candidate, file);
+    let roots = HashSet::from_iter(roots.iter().map(String::as_str));
+    discovery.search_by_content(reader, &roots);
+    for (path, role) in started::find(reader, &discovery.candidates) {
+        discovery.add_unless_ignored(reader, &roots, path, role);
     }
 
-    let Discovery { mut candidates, mut named, gitignored, .. } = discovery;
+    let Discovery { mut candidates, mut named, gitignored, unrecognised, .. } = discovery;
     candidates.order_by(|(a, _), (b, _)| a.path.cmp(&b.path));
     let dockerfiles: Vec<String> = candidates
         .extract_if(.., |(candidate, _)| is_main_dockerfile(path::file_name(&candidate.path)))
@@ -66,7 +73,7 @@ pub(crate) fn find_files(
 
     unusual_names::resolve_lookalikes(reader, &mut candidates);
     open_drop_ins(reader, &candidates);
-    FoundFiles { files: candidates, dockerfiles, named_by_user: named, gitignored }
+    FoundFiles { files: candidates, dockerfiles, named_by_user: named, gitignored, unrecognised }
 }
 
 /// The files that have been found so far.
@@ -75,9 +82,10 @@ struct Discovery {
     candidates: Vec<(Candidate, FileId)>,
     /// The ids of the `candidates`.
     added: HashSet<FileId>,
-    /// The files that the user has named, but that an earlier root had already added.
+    /// The files that the user has named as a root.
     named: HashSet<FileId>,
     gitignored: Vec<String>,
+    unrecognised: Vec<String>,
 }
 
 impl Discovery {
@@ -117,25 +125,69 @@ impl Discovery {
             candidate.role = role_of_named_file(&candidate.path, text);
         }
 
-        if self.added.insert(file) {
-            self.candidates.push((candidate, file));
-        } else if candidate.named {
-            // Roots may overlap. A file that is also named explicitly is read, whatever its name.
-            self.named.insert(file);
-            let lookalike = self
-                .candidates
-                .iter_mut()
-                .find(|(earlier, id)| earlier.role == Role::Lookalike && *id == file);
-            if let Some((earlier, _)) = lookalike {
-                *earlier = candidate;
+        // Roots may overlap. A file that is also named explicitly is read, whatever its name.
+        if candidate.named || !self.added.contains(&file) {
+            self.named.extend(candidate.named.then_some(file));
+            self.add(candidate, file);
+        }
+    }
+
+    /// Opens the files whose content shows that they matter, although their names do not. Most of the inspected files are not kept.
+    fn search_by_content(&mut self, reader: &mut Reader<'_>, roots: &HashSet<&str>) {
+        let files = reader.files;
+        let is_plausible = |name: &str| name.ends_with(".json") || unusual_names::needs_content_check(name);
+        let has_unknown_format = |name: &str| {
+            matches!(role_of(name), None | Some(Role::Dotenv)) && !by_name::is_prose_code_or_asset(name)
+        };
+
+        for path in files.listed(&|name| is_plausible(name) || has_unknown_format(name)) {
+            let has_plausible_name = is_plausible(&path);
+            if !has_plausible_name && !files.is_small_text(&path) {
+                continue;
+            }
+            let Ok(content) = reader.content(&path) else { continue };
+
+            if contains_any_word(content.bytes(), &ROLE_AND_VOTER_KEYWORDS) && has_unknown_format(&path) {
+                self.unrecognised.push(path.clone());
+            }
+            let role = if has_plausible_name {
+                role_by_content(&path, &content)
+            } else {
+                unusual_names::has_size_limit(&path, &content).then_some(Role::Properties)
+            };
+            if let Some(role) = role {
+                self.add_unless_ignored(reader, roots, path, role);
             }
         }
     }
 
-    /// Adds an opened file, unless it has been added before.
+    /// Opens and adds the file at `path`, unless git ignores it or it is outside the `roots`.
+    fn add_unless_ignored(
+        &mut self,
+        reader: &mut Reader<'_>,
+        roots: &HashSet<&str>,
+        path: String,
+        role: Role,
+    ) {
+        if path::upwards(&path).any(|folder| roots.contains(folder))
+            && !reader.files.is_ignored(&path)
+            && let Ok(file) = reader.open(&path)
+        {
+            self.add(Candidate { path, role, named: false }, file);
+        }
+    }
+
+    /// Adds an opened file, unless it has been added before. An earlier [`Role::Lookalike`] is replaced by a file that is to be read.
     fn add(&mut self, candidate: Candidate, file: FileId) {
         if self.added.insert(file) {
             self.candidates.push((candidate, file));
+        } else if candidate.role != Role::Lookalike
+            && let Some((earlier, _)) = self
+                .candidates
+                .iter_mut()
+                .find(|(earlier, id)| *id == file && earlier.role == Role::Lookalike)
+        {
+            *earlier = candidate;
         }
     }
 }
@@ -148,31 +200,6 @@ pub(crate) fn why_foreign(file: &str, roots: &[String]) -> Option<&'static str> 
     by_name::foreign_file_reason(file)?;
     let root = roots.iter().filter(|root| path::is_below(file, root)).max_by_key(|root| root.len())?;
     by_name::foreign_file_reason(file.strip_prefix(root.as_str())?)
-}
-
-/// Opens the files below the `roots` whose content shows that they matter, although their names do not.
-///
-/// Most of the inspected files do not matter, and are not kept.
-fn find_by_content(reader: &mut Reader<'_>, roots: &[String]) -> Vec<(Candidate, FileId)> {
-    let roots: HashSet<&str> = roots.iter().map(String::as_str).collect();
-    let files = reader.files;
-
-    let mut candidates = Vec::new();
-    for path in files.listed(&|name| name.ends_with(".json") || unusual_names::needs_content_check(name)) {
-        if !path::upwards(&path).any(|folder| roots.contains(folder)) {
-            continue;
-        }
-        let Some(role) = reader.content(&path).ok().and_then(|content| role_by_content(&path, &content))
-        else {
-            continue;
-        };
-        if !files.is_ignored(&path)
-            && let Ok(file) = reader.open(&path)
-        {
-            candidates.push((Candidate { path, role, named: false }, file));
-        }
-    }
-    candidates
 }
 
 /// Returns the role of a JSON manifest, a shell script or a file with Kafka's settings, and `None` for any other file.

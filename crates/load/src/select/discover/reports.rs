@@ -47,6 +47,10 @@ impl Files for WithoutReports<'_> {
         Ok(if !is_configuration && is_report(&bytes) { Vec::new() } else { bytes })
     }
 
+    fn is_small_text(&self, path: &str) -> bool {
+        self.0.is_small_text(path)
+    }
+
     fn kind(&self, path: &str) -> Kind {
         self.0.kind(path)
     }

@@ -38,16 +38,28 @@ fn unedited_sample_verdict(servers: &ServerFiles, sample: &ServerFile) -> Option
         return None;
     }
 
+    let is_in_use =
+        |other: &&ServerFile| other.is_known_to_run() || matches!(other.verdict, FileVerdict::Needed { .. });
+    let running = Vec::from_iter(edited.iter().copied().chain(samples.into_iter().filter(is_in_use)));
+    let is_only_broker = !sample.node.is_controller() && running.iter().all(|other| !other.node.is_broker());
+
     // On a single machine, people run the sample of one role with edited files for the other.
     let expects_sample = |file: &&ServerFile| {
-        !file.node.advertises_reachable_address() && same_node::share_quorum(&file.node, &sample.node)
+        let is_local = !file.node.advertises_reachable_address();
+        same_node::share_quorum(&file.node, &sample.node)
+            && (is_local || (is_only_broker && !has_broker_elsewhere(servers, file)))
     };
     let is_expected = sample.suspicion.is_none() && edited.iter().any(expects_sample);
 
-    let is_in_use =
-        |other: &&ServerFile| other.is_known_to_run() || matches!(other.verdict, FileVerdict::Needed { .. });
-    let mut running = edited.into_iter().chain(samples.into_iter().filter(is_in_use));
-    if is_expected && !running.any(|other| is_replaced_by(&sample.node, &other.node)) {
+    // A controller with the id of its only broker is a mistake to report, not a replacement.
+    let is_replacement = |other: &&ServerFile| {
+        if is_only_broker {
+            cannot_run_with(&sample.node, &other.node)
+        } else {
+            is_replaced_by(&sample.node, &other.node)
+        }
+    };
+    if is_expected && !running.iter().any(is_replacement) {
         return Some(FileVerdict::Needed {
             reason: "is one of Kafka's samples, but matches the edited files next to it",
             is_assumed: false,
@@ -93,17 +105,31 @@ fn changed_data_dir_verdict(servers: &ServerFiles, sample: &ServerFile) -> Optio
     Some(FileVerdict::SetAside { description, is_guess: false })
 }
 
+/// Returns `true` if a broker in a folder near that of `controller` connects to the controller's address.
+fn has_broker_elsewhere(servers: &ServerFiles, controller: &ServerFile) -> bool {
+    let address = controller.node.machine_address();
+    let grandparent = path::parent(path::parent(config_folder(controller)));
+    let brokers = servers.files_below(grandparent).filter(|file| file.node.is_broker());
+    let mut voters = brokers.flat_map(|file| file.node.quorum_addresses().unwrap_or_default());
+    voters.any(|voter| Some(&*voter.host) == address)
+}
+
 /// Returns `true` if `other` has the id or a port of the sample, or is a controller of a different quorum.
 fn is_replaced_by(sample: &Node, other: &Node) -> bool {
+    // A broker with the id of the sample controller is a mistake to report, not a replacement.
+    let takes_over_id = sample.id() == other.id() && (other.is_controller() || !sample.is_controller());
+    takes_over_id || cannot_run_with(sample, other)
+}
+
+/// Returns `true` if `other` has a port of the sample, or is a controller of a different quorum.
+fn cannot_run_with(sample: &Node, other: &Node) -> bool {
     let ports = |node: &Node| same_node::listener_ports(node).unwrap_or_else(|| vec![DEFAULT_PORT]);
     let taken_ports = ports(other);
 
     // The samples list a single controller, so they cannot run with a controller that has another voter list.
     let has_other_quorum = other.is_controller()
         && same_node::coordinator_addresses(sample) != same_node::coordinator_addresses(other);
-    // A broker with the id of the sample controller is a mistake to report, not a replacement.
-    let takes_over_id = sample.id() == other.id() && (other.is_controller() || !sample.is_controller());
-    takes_over_id || has_other_quorum || ports(sample).iter().any(|port| taken_ports.contains(port))
+    has_other_quorum || ports(sample).iter().any(|port| taken_ports.contains(port))
 }
 
 /// Returns the `unmounted` files that form a whole set of unused samples, in a container's folder or directly below it.

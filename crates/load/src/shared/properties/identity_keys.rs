@@ -4,6 +4,12 @@
 
 use crate::shared::prelude::*;
 
+/// A text without any of these keywords sets neither roles nor voters.
+///
+/// Spellings such as `kafka_process_roles` are left out, because they only name variables for a template.
+pub(crate) const ROLE_AND_VOTER_KEYWORDS: [&str; 4] =
+    ["process.roles", "PROCESS_ROLES", "controller.quorum.", "CONTROLLER_QUORUM_"];
+
 /// A setting that identifies a node or its quorum.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum IdentityKey {

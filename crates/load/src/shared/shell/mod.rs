@@ -6,4 +6,5 @@ pub(crate) mod pipelines;
 pub(crate) mod resolved;
 pub(crate) mod routines;
 pub(crate) mod server_starts;
+pub(crate) mod sourced_paths;
 pub(crate) mod transfers;

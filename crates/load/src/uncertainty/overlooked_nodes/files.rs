@@ -1,14 +1,9 @@
 //! Opens the files that are searched for overlooked nodes, and lists those to skip: reported, already read, or not deployed as written.
-//!
-//! A file of an unknown format is only searched if its name suggests settings, as `kafka.compose` or `start.ps1` does.
 
-use super::written::ROLE_AND_VOTER_KEYWORDS;
 use crate::platform::ansible;
 use crate::platform::kubernetes::Manifests;
-use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
 use crate::shared::properties::standalone;
-use crate::shared::search::kafka_signs;
 use crate::uncertainty::unread;
 use kraftlint_knowledge::image::samples::is_sample;
 use kraftlint_model::Platform;
@@ -16,67 +11,15 @@ use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::properties;
 use kraftlint_reading::source::role_of;
 
-/// The extensions of documentation, logs and data, which are not deployed.
-const DOCUMENT_EXTENSIONS: [&str; 14] = [
-    "adoc", "csv", "diff", "htm", "html", "ipynb", "json", "log", "markdown", "md", "out", "patch", "rst",
-    "txt",
-];
-
-/// Opens the files with roles or voters that no reader has opened. Reading every file would be slow, so the name must suggest settings.
+/// Opens the `unrecognised` files of discovery, and the files in `reader.full_of_nuls`. Files that git ignores stay closed.
 ///
-/// Also opens the files in `reader.full_of_nuls`, and empties that list. Files that git ignores stay closed.
-pub(super) fn open_remaining_files(reader: &mut Reader<'_>) {
-    let files = reader.files;
-    for name in files.listed(&may_have_settings) {
-        if reader.sources.find(&name).is_none()
-            && let Ok(content) = reader.content(&name)
-            && contains_any_word(content.bytes(), &ROLE_AND_VOTER_KEYWORDS)
-            && !files.is_ignored(&name)
-        {
-            reader.sources.share(&name, content);
+/// No keyword search works on UTF-16 without a byte order mark, so such files are opened for KL001 to report them.
+pub(super) fn open_remaining_files(reader: &mut Reader<'_>, unrecognised: &[String]) {
+    for name in unrecognised.iter().cloned().chain(reader.full_of_nuls.take()) {
+        if !reader.files.is_ignored(&name) {
+            _ = reader.open(&name);
         }
     }
-
-    // No keyword search works on UTF-16 without a byte order mark. Such files are opened so that KL001 can report them.
-    for name in reader.full_of_nuls.take() {
-        if let Ok(content) = reader.content(&name)
-            && !files.is_ignored(&name)
-        {
-            reader.sources.share(&name, content);
-        }
-    }
-}
-
-/// Returns `true` if the name suggests settings, in a format that discovery does not always search.
-fn may_have_settings(name: &str) -> bool {
-    const EXTENSIONS: [&str; 7] = ["compose", "in", "stack", "toml", "bat", "cmd", "ps1"];
-
-    if by_name::is_source_code(name) || role_of(name).is_some_and(|role| role != Role::Dotenv) {
-        return false;
-    }
-    if EXTENSIONS.contains(&by_name::extension(name))
-        || by_name::is_env_file(name)
-        || by_name::split_after_extension(name).is_some()
-        || by_name::dockerfile_variant(name).is_some()
-    {
-        return true;
-    }
-
-    // An extension such as `.conf` says nothing about the content, so the rest of the name has to: `kafka.conf`.
-    let has_generic_format = by_name::may_be_shell_script(name)
-        || by_name::has_generic_extension(name)
-        || by_name::is_sample(name);
-    has_generic_format
-        && !is_document_or_code(name)
-        && (kafka_signs::mentions_kafka_or_kraft(name) || contains_any(name, &["compose", "stack"]))
-}
-
-fn is_document_or_code(name: &str) -> bool {
-    // `server.properties.txt` is a configuration file despite its extension.
-    let is_renamed_configuration =
-        by_name::split_after_extension(name).is_some_and(|(_, suffix)| suffix == ".txt");
-    by_name::is_source_code_or_sql(name)
-        || (DOCUMENT_EXTENSIONS.contains(&by_name::extension(name)) && !is_renamed_configuration)
 }
 
 /// Returns the files that another finding reports as unread or broken.
@@ -154,7 +97,7 @@ pub(super) fn is_exempt(reader: &Reader<'_>, model: &Model, manifests: &Manifest
     is_deselected(reader, name)
         || is_input_of_tool
         || is_sample_env_of_node
-        || is_document_or_code(name)
+        || by_name::is_prose_code_or_asset(name)
         || model.selection.test_data.contains(&file)
         || ansible::is_test_of_role(reader, name)
         || is_kafka_sample(reader, file)

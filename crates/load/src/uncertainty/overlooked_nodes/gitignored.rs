@@ -2,9 +2,9 @@
 //!
 //! This happens, for example, when kraftlint runs in a container without git.
 
-use super::written::ROLE_AND_VOTER_KEYWORDS;
 use crate::select::discover::unusual_names::needs_content_check;
 use crate::shared::prelude::*;
+use crate::shared::properties::identity_keys::ROLE_AND_VOTER_KEYWORDS;
 use crate::shared::search::kafka_signs::{self, OPERATOR_KINDS, StrippedLine};
 use kraftlint_reading::compose::ComposeProblem;
 use kraftlint_reading::source::{role_of, tracking_unknown_error};

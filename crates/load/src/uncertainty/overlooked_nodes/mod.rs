@@ -16,13 +16,14 @@ use super::unread;
 use crate::nodes::container::ContainerResults;
 use crate::platform::kubernetes::Manifests;
 use crate::shared::prelude::*;
+use crate::shared::properties::identity_keys::ROLE_AND_VOTER_KEYWORDS;
 use checked::{CheckedIdentities, LineInFile};
 use formatters::FormattingContainers;
 use kraftlint_knowledge::image;
 use kraftlint_model::ProcessPhase;
 use kraftlint_model::files::selection::{OverlookedReason, OverlookedSettings};
 pub(crate) use unfollowed::note_windows_scripts;
-use written::{IdentityEntry, ROLE_AND_VOTER_KEYWORDS, WrittenIdentity};
+use written::{IdentityEntry, WrittenIdentity};
 
 /// Returns the places that define, override or format a node, but are neither part of a node nor reported by another finding.
 pub(crate) fn find_overlooked(
@@ -30,8 +31,9 @@ pub(crate) fn find_overlooked(
     model: &Model,
     manifests: &Manifests,
     containers: &ContainerResults,
+    unrecognised_files: &[String],
 ) -> Vec<OverlookedSettings> {
-    files::open_remaining_files(reader);
+    files::open_remaining_files(reader, unrecognised_files);
     let windows_formats = unfollowed::windows_format_commands(reader, model);
     let search = OverlookedSearch {
         reader,

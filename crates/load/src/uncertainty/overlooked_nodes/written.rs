@@ -4,15 +4,9 @@ use std::ops::Range;
 
 use crate::shared::prelude::*;
 use crate::shared::programs::limit_names::is_name_character;
-use crate::shared::properties::identity_keys::{IdentityKey, hosts_and_ports};
+use crate::shared::properties::identity_keys::{IdentityKey, ROLE_AND_VOTER_KEYWORDS, hosts_and_ports};
 use crate::shared::search::kafka_signs;
 use kraftlint_reading::text::HOLE;
-
-/// A text without any of these keywords sets neither roles nor voters.
-///
-/// Spellings such as `kafka_process_roles` are left out, because they only name variables for a template.
-pub(super) const ROLE_AND_VOTER_KEYWORDS: [&str; 4] =
-    ["process.roles", "PROCESS_ROLES", "controller.quorum.", "CONTROLLER_QUORUM_"];
 
 /// One assignment to a setting that identifies a node.
 pub(super) struct IdentityEntry {

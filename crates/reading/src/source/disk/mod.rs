@@ -22,7 +22,7 @@ use listing::FolderListing;
 pub use size::has_more_entries_than;
 
 use super::failures::{ReadFailures, UnreadablePaths};
-use super::files::DiscoveredFiles;
+use super::files::{DiscoveredFiles, HEAD_LENGTH, looks_like_small_text};
 use super::glob::EntryType;
 use super::ignore::IgnoredRoot;
 use super::ignore_files::IgnoreFiles;
@@ -137,6 +137,11 @@ impl Files for DiskFiles {
         bytes
     }
 
+    fn is_small_text(&self, name: &str) -> bool {
+        let Ok(allowed) = self.check_access(name) else { return false };
+        allowed.file_type.is_file() && starts_like_small_text(&allowed.path).unwrap_or(false)
+    }
+
     fn kind(&self, name: &str) -> Kind {
         match self.check_access(name) {
             Ok(allowed) if allowed.file_type.is_dir() => Kind::Directory,
@@ -230,6 +235,14 @@ fn readable_root_for(name: &str) -> Option<PathBuf> {
         if fs::is_dir(&real_path) { real_path.as_path() } else { real_path.parent().unwrap_or(&real_path) };
     let work_tree = folder.ancestors().find(|above| fs::exists(above.join(".git")));
     Some(work_tree.unwrap_or(folder).to_owned())
+}
+
+/// Implements [`Files::is_small_text`] without reading the whole file.
+fn starts_like_small_text(path: &Path) -> std::io::Result<bool> {
+    let mut file = fs::File::open(path)?;
+    let mut head = [0; HEAD_LENGTH];
+    let length = file.read(&mut head)?;
+    Ok(looks_like_small_text(file.metadata()?.len(), head.get(..length).unwrap_or_default()))
 }
 
 /// Reads the file at `path`, unless it is larger than [`SIZE_LIMIT`].

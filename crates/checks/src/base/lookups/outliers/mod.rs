@@ -92,8 +92,9 @@ fn merge_by_cause<'m>(peers: &ComparableNodes<'_, 'm>, outliers: Vec<Outlier<'m>
             // The id may also be written as `broker.id`.
             key = "node.id";
         } else if with_wrong_id.contains(&node.node_ref)
+            && outlier.changes.iter().all(|change| is_address(change.mistake))
             && let Some(original) = node.id().and_then(|id| rightful_owners.get(&id))
-            && original.lookup(key).known() == node.lookup(key).known()
+            && original.lookup(key).known().is_some_and(|value| node.lookup(key).known() == Some(value))
         {
             // The node has both the id and this value of `original`, so its file is a copy.
             key = "node.id";
@@ -107,4 +108,10 @@ fn merge_by_cause<'m>(peers: &ComparableNodes<'_, 'm>, outliers: Vec<Outlier<'m>
         }
     }
     merged
+}
+
+/// Returns `true` for the values that differ between the nodes, so that a copied file has them wrong.
+fn is_address(mistake: OutlierMistake) -> bool {
+    use OutlierMistake::{AdvertisedHost, AdvertisedPort, ListenerHost, ListenerPort};
+    matches!(mistake, ListenerHost | AdvertisedHost | ListenerPort | AdvertisedPort)
 }

@@ -64,6 +64,8 @@ struct GroupedProblems<'a> {
     undeclared_names: UndeclaredNames<'a>,
     /// The uses of each variable that has no value.
     unset_variables: BTreeMap<&'a str, Vec<Span>>,
+    /// The uses of each variable that has no value, although `${NAME:?}` requires one.
+    required_variables: BTreeMap<&'a str, Vec<Span>>,
 }
 
 impl<'a> Project<'a> {
@@ -75,7 +77,7 @@ impl<'a> Project<'a> {
             HashSet::from_iter(unfilled_names.iter().flat_map(Finding::labels).map(|(label, _)| label.span));
         out.extend(unfilled_names);
 
-        let grouped = self.report_or_group(cx, &reported_names, out);
+        let mut grouped = self.report_or_group(cx, &reported_names, out);
         if !grouped.undeclared_names.is_empty() {
             let needed_services = self.deployment.with_dependencies(self.kafka_services.iter().copied());
             grouped.undeclared_names.report(
@@ -85,6 +87,13 @@ impl<'a> Project<'a> {
             );
         }
 
+        for (name, uses) in grouped.required_variables {
+            if let Some(finding) = unset_variable::check_required(cx, self.project_ref, name, &uses) {
+                // Compose stops at the required use, so the other uses do not become empty.
+                grouped.unset_variables.remove(name);
+                out.push(finding);
+            }
+        }
         let mut unset = unset_variable::check(cx, self.project_ref, self.deployment, grouped.unset_variables);
         // The credentials for a cluster that runs elsewhere usually come from the shell, so hints would be noise.
         if self.members.nodes.is_empty() {
@@ -124,6 +133,9 @@ impl<'a> Project<'a> {
                     if self.are_variables_checked(cx, service.as_deref()) {
                         grouped.unset_variables.entry(name).or_default().push(*span);
                     }
+                }
+                ComposeProblem::Required { span, name } => {
+                    grouped.required_variables.entry(name).or_default().push(*span);
                 }
                 ComposeProblem::QuotedValue { value, name, service } => {
                     // Several services may share the env file that has the quotes.

@@ -2,6 +2,7 @@
 //!
 //! The node on that host does not get the id of its cluster, so it cannot join.
 
+use super::other_hosts;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::APACHE_CLUSTER_ID;
 
@@ -23,8 +24,7 @@ impl<'m> MissingClusterId<'m> {
         let node =
             nodes.find(|node| matches!(node.cluster_ids.as_slice(), [id] if uses.contains(&id.span)))?;
 
-        let mut peers = cx.nodes_in_cluster_of(node);
-        peers.retain(|peer| peer.process.is_some_and(|process| process.deployment != project));
+        let peers = other_hosts::peers_of(cx, node);
         // Apache's image falls back to a built-in id, which is right if all other nodes have that id.
         if node.image.family() == Family::Apache
             && peers.iter().all(|peer| peer.written_cluster_id() == Some(APACHE_CLUSTER_ID))
@@ -32,22 +32,7 @@ impl<'m> MissingClusterId<'m> {
             return None;
         }
 
-        // A file such as `.env.example` is read in place of a missing `.env`. Often only one host's example has an id,
-        // for the others to copy. So an example is only reported if all peers, and at least two, have the variable in
-        // their examples.
-        let is_example = |file| cx.model.compose.dotenv_examples.contains(&file);
-        let definitions = Vec::from_iter(peers.iter().filter_map(|peer| find_definition(cx, peer, name)));
-        let is_set_in_all_other_examples = definitions.len() == peers.len()
-            && definitions.len() > 1
-            && definitions.iter().all(|definition| is_example(definition.file()));
-        if is_example(env_file) && !is_set_in_all_other_examples {
-            return None;
-        }
-
-        // A real env file is only compared with real ones, and an example with examples.
-        let peer_definition = definitions
-            .into_iter()
-            .find(|definition| is_example(definition.file()) == is_example(env_file))?;
+        let peer_definition = other_hosts::find_definition(cx, Some(env_file), &peers, name)?;
         Some(MissingClusterId { node, env_file, peer_definition })
     }
 
@@ -66,10 +51,4 @@ impl<'m> MissingClusterId<'m> {
         finding.cluster = cx.cluster_of(self.node);
         finding.breaks(&[FoundingCheck::ClusterId]).summary(format!("{} gets no cluster id", self.node))
     }
-}
-
-/// Returns the name of the entry for the variable `name` in the env files of the project of `node`.
-fn find_definition<'m>(cx: &Context<'m>, node: &Node, name: &str) -> Option<&'m Text> {
-    let entries = &cx.model.deployment_of(node.process)?.env_entries;
-    entries.iter().map(|entry| &entry.name).find(|entry_name| entry_name.as_str() == name)
 }

@@ -7,6 +7,7 @@ mod cause;
 mod cluster_id;
 mod container_variable;
 pub(super) mod hyphens;
+mod other_hosts;
 mod uses;
 
 use std::collections::BTreeMap;
@@ -14,6 +15,7 @@ use std::collections::BTreeMap;
 use crate::base::prelude::*;
 use cause::{Cause, UnsetVariable};
 use cluster_id::MissingClusterId;
+pub(super) use other_hosts::check_required;
 
 /// The most uses that get a related label in the file of the primary label.
 const MAX_LABELS_IN_SAME_FILE: usize = 3;

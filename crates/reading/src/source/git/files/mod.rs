@@ -20,6 +20,7 @@ use super::tree::{GitPathTarget, GitTree};
 use super::work_tree::WorkTree;
 use crate::hash::HashSet;
 use crate::source::files::DiscoveredFiles;
+use crate::source::files::looks_like_small_text;
 use crate::source::{DiskFiles, Files, Kind, ReadError, path};
 
 /// The files of one commit.
@@ -130,6 +131,17 @@ impl Files for GitFiles {
             GitPathTarget::File(file) => file.object.is_executable,
             _ => true,
         }
+    }
+
+    fn is_small_text(&self, name: &str) -> bool {
+        if let Some(substitute) = self.substitute_on_disk(name) {
+            return self.disk.is_small_text(&substitute);
+        }
+        if status::is_unchanged(self, name) {
+            return self.disk.is_small_text(name);
+        }
+        let GitPathTarget::File(entry) = self.find_in_commit(name) else { return false };
+        entry.content_if_available().is_some_and(|bytes| looks_like_small_text(bytes.len() as u64, &bytes))
     }
 
     fn kind(&self, name: &str) -> Kind {
