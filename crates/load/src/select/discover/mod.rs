@@ -59,6 +59,8 @@ pub(crate) fn find_files(
     }
     let roots = HashSet::from_iter(roots.iter().map(String::as_str));
     discovery.search_by_content(reader, &roots);
+    // A unit is parsed once, together with its drop-in files.
+    open_drop_ins(reader, &discovery.candidates);
     for (path, role) in started::find(reader, &discovery.candidates) {
         discovery.add_unless_ignored(reader, &roots, path, role);
     }
@@ -72,7 +74,6 @@ pub(crate) fn find_files(
     named.extend(candidates.iter().filter(|(candidate, _)| candidate.named).map(|(_, file)| *file));
 
     unusual_names::resolve_lookalikes(reader, &mut candidates);
-    open_drop_ins(reader, &candidates);
     FoundFiles { files: candidates, dockerfiles, named_by_user: named, gitignored, unrecognised }
 }
 

@@ -8,16 +8,9 @@ use kraftlint_reading::properties;
 use kraftlint_reading::source::role_of;
 use kraftlint_reading::text::{HOLE, Holes as _, matches_with_holes};
 
-/// A script that contains none of these starts neither Kafka nor Compose with a named file.
-const START_KEYWORDS: [&str; 7] = [
-    "kafka-server-start",
-    "kafka-storage",
-    "compose -",
-    "compose \\",
-    "COMPOSE_FILE",
-    "stack deploy",
-    "stack up",
-];
+/// A step of a pipeline that contains none of these starts neither Kafka nor Compose with a named file.
+const START_KEYWORDS: [&str; 6] =
+    ["kafka-server-start", "kafka-storage", "compose -", "compose \\", "COMPOSE_FILE", "stack deploy"];
 
 /// Returns the path and the role of each such file that a command in the `candidates` names.
 ///
@@ -25,9 +18,11 @@ const START_KEYWORDS: [&str; 7] = [
 pub(super) fn find(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<(String, Role)> {
     let mut names = Vec::new();
     for (candidate, file) in candidates {
-        for script in reader.scripts_mentioning(candidate.role, *file, &START_KEYWORDS) {
-            names.extend(started_file_names(&script));
-        }
+        let scripts = match candidate.role {
+            Role::Script => vec![reader.script(*file)],
+            role => reader.scripts_mentioning(role, *file, &START_KEYWORDS),
+        };
+        names.extend(scripts.iter().flat_map(|script| started_file_names(script)));
     }
     // `-f "$FILE"` would match every file.
     names.retain(|name| needs_role(name) && !name.starts_with(HOLE));
@@ -60,7 +55,9 @@ fn started_file_names(script: &Script) -> Vec<String> {
     let mut paths = Vec::from_iter(configs.iter().map(Text::as_str));
     for command in &script.commands {
         let words = Vec::from_iter(command.texts());
-        if let Some(line) = CommandLine::parse(&words).or_else(|| parse_stack_deploy(&words)) {
+        // Options may precede `compose`, as in `docker --context prod compose`.
+        let compose = (0..words.len()).find_map(|first| CommandLine::parse(words.get(first..)?));
+        if let Some(line) = compose.or_else(|| parse_stack_deploy(&words)) {
             paths.extend(line.files());
         }
         let file_lists = command.assignments.iter().filter(|(name, _)| name.as_str() == "COMPOSE_FILE");

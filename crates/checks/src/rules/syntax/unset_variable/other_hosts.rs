@@ -2,6 +2,7 @@
 
 use super::with_other_uses;
 use crate::base::prelude::*;
+use kraftlint_model::uncertainty::doubts::Doubt;
 use kraftlint_reading::compose::ComposeProblem;
 
 /// Returns the finding for the variable `name`, which `project` requires at `uses` with `${NAME:?}`, if other hosts set it.
@@ -13,6 +14,11 @@ pub(in crate::rules::syntax) fn check_required(
     name: &str,
     uses: &[Span],
 ) -> Option<Finding> {
+    let (first, others) = uses.split_first()?;
+    // The command that starts the project may set the variable.
+    if cx.model.doubts.at(*first).any(Doubt::may_replace_text) {
+        return None;
+    }
     let deployment = cx.model.deployments.get(project)?;
     let own_entry =
         deployment.env_entries.iter().map(|entry| &entry.name).find(|entry| entry.as_str() == name);
@@ -29,7 +35,6 @@ pub(in crate::rules::syntax) fn check_required(
         None => path::child(&deployment.folder, ".env"),
     };
 
-    let (first, others) = uses.split_first()?;
     let message = format!("{name} is required but has no value, so Compose does not start {node}");
     let mut finding = Finding::new(Code::KL008, *first, message)
         .label("fails, unless the shell that starts Compose sets it")

@@ -10,6 +10,7 @@ use crate::diff::node_inputs::files::InputOpener;
 use crate::shared::prelude::*;
 use crate::shared::shell::pipelines;
 use crate::shared::shell::routines::Routine;
+use kraftlint_knowledge::script::{FormatCall, FormatClusterId};
 use kraftlint_model::diff::node_inputs::{InputContent, InputPart, InputParts, TakesEffect};
 use kraftlint_model::kubernetes::applied::DEPLOYING_COMMANDS;
 
@@ -42,6 +43,9 @@ pub(super) fn add_deploying_commands(
         } else if container_files.contains(&file) && kafka_files.contains(&file) {
             words_of_storage_commands(&reader.script(file))
         } else {
+            if formats_with_unknown_id(reader, model, file) {
+                env_files.scan_script(file);
+            }
             continue;
         };
 
@@ -50,6 +54,15 @@ pub(super) fn add_deploying_commands(
         parts.insert(DEPLOYING_COMMANDS.to_owned(), part);
     }
     env_files.add_to_parts(opener, model, parts_by_path);
+}
+
+/// Returns `true` if `file` is a script that formats a node on a host with a cluster id that was not found. Any env file may set it.
+fn formats_with_unknown_id(reader: &Reader<'_>, model: &Model, file: FileId) -> bool {
+    let Some(script) = model.scripts.get(file) else { return false };
+    let has_unknown_id = |format: &FormatCall| matches!(format.cluster_id, Some(FormatClusterId::Unknown(_)));
+    let lacks_id = |node: &Node| node.process.is_none() && node.written_cluster_id().is_none();
+    script.actions.format_calls().iter().any(has_unknown_id)
+        && model.nodes_near(reader.sources.name(file)).any(lacks_id)
 }
 
 /// Returns the routines in the `candidates`, grouped by file. Playbook tasks are skipped, as are `container_files` other than scripts.

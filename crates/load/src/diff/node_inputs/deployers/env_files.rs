@@ -51,6 +51,13 @@ impl<'r> LoadedEnvFiles<'r> {
         self.deploying_files.push(file);
     }
 
+    /// Records the env files that the script `file` names, although it deploys nothing.
+    pub(super) fn scan_script(&mut self, file: FileId) {
+        let script = self.reader.script(file);
+        let words = script.commands.iter().flat_map(|command| &command.words).map(|word| word.text.clone());
+        self.record_named_env_files(&ancestor_folders(self.reader, file), &Vec::from_iter(words));
+    }
+
     /// Adds a part for each env file that a deploying command names or may load implicitly.
     ///
     /// Of a Compose project's `.env`, only the lines for the used variables are added.

@@ -1,0 +1,1 @@
+CLUSTER_ID=$(kafka-storage.sh random-uuid)
