@@ -39,6 +39,11 @@ const EXCEPTIONS: &[Exception] = &[
         "KL216-controller-listener-is-inter-broker/near-example-beside-the-env-file",
         "the env file that it is an example of is there",
     ),
+    (
+        "KL101-duplicate-node-id/near-sample-beside-edited-broker",
+        "the file is one of Kafka's unedited samples",
+    ),
+    ("KL903-partly-seen/near-backup-and-notes-with-any-extension", "NOTES is prose"),
     ("KL604-discarded-defaults/gitlab-variables-not-inherited", "KL604 says that the node does not get them"),
 ];
 

@@ -50,7 +50,7 @@ const FORMS: [(&str, &str, [&str; 2]); 16] = [
     (
         "kafka.json",
         "{\"apiVersion\": \"v1\", \"env\": [\"KAFKA_NODE_ID=1\", \"KAFKA_PROCESS_ROLES=broker\"]}",
-        ["apiVersion", "version"],
+        ["PROCESS_ROLES", "GROUP"],
     ),
 ];
 
