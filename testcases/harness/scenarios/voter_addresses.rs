@@ -50,7 +50,7 @@ fn initial_controllers(c: &mut Complaints) {
             let script = format!(
                 "kafka-storage.sh format -t Zm9yZXN0LW9mLW5vZGVzMQ -c server.properties --initial-controllers {list}\n"
             );
-            run::write(folder.path(), &format!("oak{id}/format.sh"), script);
+            run::write(folder.path(), format!("oak{id}/format.sh"), script);
         }
         c.equal(first_list, &status, &status_of_voters(folder.path()).as_str());
     }
@@ -82,7 +82,7 @@ fn plan(c: &mut Complaints) {
 fn write_nodes(folder: &Path, quorum: &str) {
     for id in ["1", "2", "3"] {
         let settings = format!("{}{quorum}\n", SETTINGS.replace('#', id));
-        run::write(folder, &format!("oak{id}/server.properties"), settings);
+        run::write(folder, format!("oak{id}/server.properties"), settings);
     }
 }
 
