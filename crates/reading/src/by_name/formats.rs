@@ -60,6 +60,8 @@ pub fn is_prose_code_or_asset(file: &str) -> bool {
     let mut extensions = [PROSE, CODE, ASSETS].into_iter().flat_map(str::split_ascii_whitespace);
     is_source_code_or_sql(file)
         || is_any_of(name, &PROSE_NAMES)
+        // A rotated log, such as `server.log.2026-01-13-15`.
+        || name.split_once(".log.").is_some_and(|(_, suffix)| suffix.starts_with(|c: char| c.is_ascii_digit()))
         || extensions.any(|known| known.eq_ignore_ascii_case(extension))
 }
 
