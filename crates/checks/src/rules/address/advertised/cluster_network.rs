@@ -72,11 +72,20 @@ fn machine_names<'m>(cx: &OneCluster<'m>) -> HashSet<(NodeRef, Cow<'m, str>)> {
             && link.needs_published_port()
             // A node's own entry stands for peers that are not in the files, which may not have its short name.
             && (link.from != node || host.contains('.'))
+            && !is_only_service_name(cx, node, host)
         {
             names.insert((node.node_ref, address::to_lower_case(host)));
         }
     }
     names
+}
+
+/// Returns `true` if `host` is the name of the node's service, but not its `hostname`. A peer that uses such a name may
+/// well be meant to run on the container's network.
+fn is_only_service_name(cx: &Context<'_>, node: &Node, host: &str) -> bool {
+    cx.model.process_of(node).is_some_and(|process| {
+        process.name.as_str() == host && process.instance.hostname().is_none_or(|name| name.as_str() != host)
+    })
 }
 
 /// Returns `true` if some brokers do not advertise the port that they open, and the other brokers show that this is a
