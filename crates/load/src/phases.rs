@@ -68,7 +68,7 @@ pub(crate) fn load_view(
         model,
         clusters,
         other_views: Vec::new(),
-        example_alternative: None,
+        example_alternatives: Vec::new(),
     };
     // A saved state may be out of date, so it must not affect how the files are read.
     saved_state::add(&mut loaded, options.states, reader.names.root_cluster_name(), options.earlier);

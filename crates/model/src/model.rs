@@ -63,9 +63,9 @@ pub struct LoadedModel {
     pub clusters: Clusters,
     /// If there are files saved from running nodes: the same paths, loaded in the other views. The checks move these models out.
     pub other_views: Vec<(SnapshotView, LoadedModel)>,
-    /// If a missing env file has an example: the same files, loaded without the example's values if this model uses them, and with
-    /// them otherwise. The checks move this model out. Always `None` if anything was saved from a running cluster.
-    pub example_alternative: Option<Box<LoadedModel>>,
+    /// If a missing env file has an example: the same files, loaded without any example and with all examples, except for the way in
+    /// which this model was loaded. The checks move these models out. Empty if anything was saved from a running cluster.
+    pub example_alternatives: Vec<LoadedModel>,
 }
 
 /// Everything that the checked files define: deployments, nodes, clients, topics and scripts.

@@ -6,7 +6,7 @@ use std::path::Path;
 use libtest_mimic::Trial;
 
 use crate::harness::support::case::Case;
-use crate::harness::support::{Complaints, run, sample, scratch};
+use crate::harness::support::{Complaints, run, sample, scratch, trial};
 
 /// A node for development. It has no volume, so a comparison has to work out which nodes restart.
 pub(crate) const UNRELATED_CLUSTER: &str = "services:
@@ -32,7 +32,39 @@ pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
             tests.push((case.name.clone(), move |c: &mut Complaints| test(&case, c)));
         }
     }
-    sample::of_invariant("pull_requests", tests)
+    let mut trials = sample::of_invariant("pull_requests", tests);
+    trials.push(trial("pull_requests::a problem in the copies from running nodes", saved_copies));
+    trials.push(trial("pull_requests::a new project whose script overrides a value", overridden_value));
+    trials
+}
+
+fn saved_copies(c: &mut Complaints) {
+    let folder = scratch::new_folder();
+    for (side, last_id) in [("before", 3), ("after", 2)] {
+        for (host, id) in [(1, 1), (2, 2), (3, last_id)] {
+            let settings = format!(
+                "node.id={id}\nprocess.roles=broker,controller\ncontroller.listener.names=CONTROLLER\n\
+                 listeners=PLAINTEXT://10.3.0.{host}:9092,CONTROLLER://10.3.0.{host}:9093\nlog.dirs=/srv/kafka\n\
+                 controller.quorum.voters=1@10.3.0.1:9093,2@10.3.0.2:9093,3@10.3.0.3:9093\n"
+            );
+            run::write(
+                folder.path(),
+                format!("{side}/prod/kraftlint-nodes/oak{host}/server.properties"),
+                settings,
+            );
+        }
+    }
+    compare_with_and_without_neighbour(folder.path(), c);
+}
+
+fn overridden_value(c: &mut Complaints) {
+    let folder = scratch::new_folder();
+    let compose = UNRELATED_CLUSTER.replace("sandbox", "shop").replace("FACTOR: 1", "FACTOR: ${REPLICAS}");
+    run::write(folder.path(), "before/README.md", "No cluster yet.");
+    run::write(folder.path(), "after/shop/compose.yml", compose);
+    run::write(folder.path(), "after/shop/.env", "REPLICAS=3");
+    run::write(folder.path(), "after/shop/deploy.sh", "REPLICAS=1 docker compose up -d");
+    compare_with_and_without_neighbour(folder.path(), c);
 }
 
 /// Compares the two revisions of a case in both directions.

@@ -54,6 +54,8 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("env_examples::a pull request next to an unrelated cluster", pull_request),
         trial("env_examples::a plan takes no data location from an example", data_location),
         trial("env_examples::a comparison sees a new disk", new_disk),
+        trial("env_examples::an optional env_file needs no example", optional_file),
+        trial("env_examples::only the host is a placeholder", placeholder_hosts),
         trial("env_examples::all settings are in the example of an env_file", only_in_example),
     ]
 }
@@ -389,6 +391,9 @@ fn fresh_checkout(c: &mut Complaints) {
         (&[CHECKOUT, UP, "run: npm test"], "error"),
         (&[CHECKOUT, "run: ./up.sh"], "error"),
         (&[CHECKOUT, "run: make up"], "error"),
+        (&[CHECKOUT, "run: DC up -d kafka1 kafka2 kafka3"], "error"),
+        (&[CHECKOUT, "run: DC up -d kafka1"], "info"),
+        (&[CHECKOUT, "run: DC up --no-start"], "info"),
         (&[UP], "info"),
         (&["{uses: actions/checkout@v5, with: {clean: false}}", UP], "info"),
         (&[CHECKOUT, "run: cp .env.example .env", UP], "info"),
@@ -462,21 +467,44 @@ fn data_location(c: &mut Complaints) {
 }
 
 fn new_disk(c: &mut Complaints) {
-    let folder = scratch::new_folder();
-    for (side, disk) in [("before", "/srv/kafka:"), ("after", "/mnt/kafka:")] {
-        write_hosts(&folder.path().join(side), EnvFileKind::ServiceFile, |_, text| {
-            text.replace("/srv/kafka:", disk)
-        });
+    let edits =
+        [("/srv/kafka:", "/mnt/kafka:", "[KL952]"), ("kafka:/var/lib/kafka/data", "kafka:/data", "[KL304]")];
+    for (old, new, expected) in edits {
+        let folder = scratch::new_folder();
+        write_hosts(&folder.path().join("before"), EnvFileKind::ServiceFile, |_, text| text);
+        write_hosts(&folder.path().join("after"), EnvFileKind::ServiceFile, |_, text| text.replace(old, new));
+        for options in [&[][..], &["--strict"]] {
+            let (code, text) = output(&folder, &[&["--before", "before", "after"], options].concat());
+            c.equal(&format!("{new} {options:?}"), &1, &code);
+            c.has(&text, &[expected, "same values as kafka.env.example"]);
+        }
     }
-    c.has(
-        &output(&folder, &["--before", "before", "after"]).1,
-        &["warning[KL952]", "same values as kafka.env.example"],
-    );
 
+    // The real `.env` may not override the default, also if another project has the example of an `env_file`.
     let [old, new] = [cluster(), cluster().replace("/srv/kafka", "/mnt/kafka")];
     let folder =
         revisions(&[(".env.example", "DATA=/data")], &[("compose.yml", &old)], &[("compose.yml", &new)]);
+    for side in ["before", "after"] {
+        write_hosts(&folder.path().join(side).join("billing"), EnvFileKind::ServiceFile, |_, text| text);
+    }
     c.has(&output(&folder, &["--before", "before", "after"]).1, &["[KL952]"]);
+}
+
+fn optional_file(c: &mut Complaints) {
+    let compose = with_bad_default()
+        .replace("    environment:", "    env_file: [{path: local.env, required: false}]\n    environment:");
+    let folder = written(&[("compose.yml", &compose), ("local.env.example", "KAFKA_NUM_IO_THREADS=many")]);
+    c.equal("the committed files", &"error", &severity(&folder, "KL220", &[]).as_str());
+    c.equal("the example", &"none", &severity(&folder, "KL505", &[]).as_str());
+}
+
+fn placeholder_hosts(c: &mut Complaints) {
+    let folder = scratch::new_folder();
+    write_hosts(folder.path(), EnvFileKind::ServiceFile, |id, text| {
+        let text = text.replace("10.7.0.", "10.7.x.");
+        if id == 3 { text.replace(", '9093:9093'", "") } else { text }
+    });
+    c.equal("the ports stay known", &"warning", &severity(&folder, "KL240", &[]).as_str());
 }
 
 fn only_in_example(c: &mut Complaints) {
@@ -488,5 +516,5 @@ fn only_in_example(c: &mut Complaints) {
     c.equal("--strict", &1, &code);
     c.has(&text, &["error[KL903]", "kafka.env could not be read"]);
     c.lacks(&text, &["Skipped file"]);
-    c.has(&plan(&files, &[], &[]).out, &["nothing to do"]);
+    c.equal("a comparison", &0, &output(&revisions(&files, &[], &[]), &["--before", "before", "after"]).0);
 }

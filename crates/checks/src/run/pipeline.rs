@@ -45,15 +45,20 @@ pub fn examine(loaded: LoadedModel, settings: &Settings) -> (Report, Model, Prob
 /// running clusters.
 pub fn examine_since(before: Option<&Revision>, mut loaded: LoadedModel, settings: &Settings) -> Revision {
     // If a missing env file has an example such as `.env.example`, the files were loaded both with and without the example.
-    let alternative = loaded.example_alternative.take().map(|model| Run::start(before, *model, settings));
+    let alternatives = std::mem::take(&mut loaded.example_alternatives);
+    let alternatives =
+        Vec::from_iter(alternatives.into_iter().map(|model| Run::start(before, model, settings)));
     let mut run = Run::start(before, loaded, settings);
     // While this guard lives, the names of nodes in messages are marked, so that printing can shorten them.
     let _marking = marking();
     let mut assessment = run.assess();
-    if let Some(mut alternative) = alternative {
+    for mut alternative in alternatives {
         alternative.assess();
         let alternative = OtherRun { loaded: alternative.loaded, findings: alternative.findings };
         env_examples::merge(&mut run.findings, &mut run.loaded, alternative, settings);
+    }
+    if settings.run.is_compared {
+        assessment.health.forget_errors_of_examples(&run.findings, &run.loaded.model);
     }
 
     let change_findings = run.check_change(&mut assessment.health);

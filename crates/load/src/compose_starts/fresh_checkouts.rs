@@ -1,4 +1,4 @@
-//! Finds the GitHub jobs that start a Compose project in a checkout of their own, without creating its missing env file.
+//! Finds the GitHub jobs that start a Compose project in a checkout of their own, without creating its missing `.env`.
 //!
 //! `actions/checkout` deletes all untracked files. Such a job therefore runs the defaults of the compose file, whatever an
 //! example such as `.env.example` suggests.
@@ -14,6 +14,7 @@ use crate::shared::yaml::yaml_fields::{node_at_path, sequence_items};
 use kraftlint_knowledge::script::harm;
 use kraftlint_model::DeploymentRef;
 use kraftlint_model::compose::projects::FreshCheckout;
+use kraftlint_reading::text::Holes as _;
 
 const CHECKOUT_ACTION: &str = "actions/checkout@";
 
@@ -22,6 +23,9 @@ const HARMLESS_ACTIONS: [&str; 3] = [CHECKOUT_ACTION, "actions/setup-", "docker/
 
 /// The programs that change something, but create no env file unless their output is redirected.
 const HARMLESS_PROGRAMS: [&str; 4] = ["chmod", "docker", "docker-compose", "mkdir"];
+
+/// The ways in which a workflow or a makefile can supply variables to all of its jobs or targets.
+const FILE_WIDE_SUPPLIERS: [&str; 4] = ["COMPOSE_ENV_FILES", "BASH_ENV", "$(shell", "\n.env:"];
 
 /// Sets [`ComposeFacts::fresh_checkouts`](kraftlint_model::compose::projects::ComposeFacts::fresh_checkouts).
 pub(crate) fn add_fresh_checkouts(reader: &Reader<'_>, model: &mut Model, files: &[(Candidate, FileId)]) {
@@ -39,6 +43,9 @@ pub(crate) fn add_fresh_checkouts(reader: &Reader<'_>, model: &mut Model, files:
     for calls in reader.calls.iter() {
         for call in calls.compose_calls() {
             let Some(&project) = projects_by_start.get(&call.environment.place) else { continue };
+            if !starts_all_nodes(model, project, call) {
+                continue;
+            }
             let routine = &calls.routine;
             let Some(job) = jobs.iter().find(|job| starts_fresh_checkout(reader, job, routine, call)) else {
                 continue;
@@ -49,20 +56,31 @@ pub(crate) fn add_fresh_checkouts(reader: &Reader<'_>, model: &mut Model, files:
     }
 }
 
-/// Returns the projects in which an example may stand in for an env file, by the subcommand of each known start.
+/// Returns the projects that have an example of `.env`, by the subcommand of each known start.
 fn projects_with_examples(reader: &Reader<'_>, model: &Model) -> HashMap<Span, DeploymentRef> {
     let mut projects = HashMap::default();
     for (project_ref, project) in model.deployments.entries() {
         let starts = model.compose.stages.starts.get(&project_ref).into_iter().flat_map(|starts| &starts.all);
         let commands = Vec::from_iter(starts.filter_map(|start| start.verb_span));
-        let options = project.processes.iter().flat_map(Process::env_file_options);
-        let mut paths =
-            options.filter_map(|option| option.file.clone()).chain([path::child(&project.folder, ".env")]);
-        if !commands.is_empty() && paths.any(|path| find_example_file(reader.files, &path).is_some()) {
+        if !commands.is_empty()
+            && find_example_file(reader.files, &path::child(&project.folder, ".env")).is_some()
+        {
             projects.extend(commands.into_iter().map(|command| (command, project_ref)));
         }
     }
     projects
+}
+
+/// Returns `false` if `call` names services that leave out a node of the project.
+fn starts_all_nodes(model: &Model, project_ref: DeploymentRef, call: &ComposeCall) -> bool {
+    let Some(project) = model.deployments.get(project_ref) else { return false };
+    let arguments = || call.arguments.iter().map(|word| word.text.as_str());
+    let is_service = |word: &&str| {
+        word.has_hole() || project.processes.iter().any(|service| service.name.as_str() == *word)
+    };
+    let started = project.with_dependencies(arguments().filter(is_service));
+    let mut nodes = model.nodes_of(project_ref).filter_map(|node| model.process_of(node));
+    !arguments().any(|word| is_service(&word)) || nodes.all(|node| started.contains(node.name.as_str()))
 }
 
 /// Returns `true` if `job` runs `call` in its own checkout, and nothing before that can create an env file. `routine`
@@ -78,7 +96,7 @@ fn starts_fresh_checkout(reader: &Reader<'_>, job: &Routine, routine: &Routine, 
         .is_some_and(|start| checks_out_before(reader, job, start))
 }
 
-/// Returns `true` if `call` reads its files from the repository, and loads no variables that were not read.
+/// Returns `true` if `call` starts containers from the repository's files, and loads no variables that were not read.
 fn runs_in_checkout(sources: &Sources, call: &ComposeCall) -> bool {
     let is_repository =
         |base: Span| contains_any(&sources.text(base), &["dirname", "GITHUB_WORKSPACE", "github.workspace"]);
@@ -87,6 +105,7 @@ fn runs_in_checkout(sources: &Sources, call: &ComposeCall) -> bool {
         && call.options.iter().all(|(name, value)| *name != "--env-file" && !is_on_host(value))
         && call.variables.unread_load.is_none()
         && !call.is_called_through_variable
+        && !contains_any(&sources.text(call.span), &["--dry-run", "--no-start"])
 }
 
 /// Returns the first command of `routine` that `is_wanted`, if it runs locally and nothing before it can create an env file.
@@ -96,7 +115,11 @@ fn first_after_harmless(
     is_wanted: &dyn Fn(&Command) -> bool,
 ) -> Option<Span> {
     // A function may run earlier than it is listed, so the routine must not name an env file anywhere.
-    if !routine.prerequisites.is_empty() || reader.sources.text(routine.place).contains(".env") {
+    let names_env_file = reader.sources.text(routine.place).contains(".env");
+    if names_env_file
+        || !routine.prerequisites.is_empty()
+        || reader.mentions(routine.file, &FILE_WIDE_SUPPLIERS)
+    {
         return None;
     }
     for shell in &routine.shells {

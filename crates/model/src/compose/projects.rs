@@ -5,7 +5,7 @@ use super::project_name::ProjectName;
 use super::stage::Stages;
 use super::unknown_variable::UnknownVariable;
 use crate::scripts::files::ComposeUpCall;
-use crate::{DeploymentRef, ProcessRef};
+use crate::table::DeploymentRef;
 use kraftlint_reading::hash::{HashMap, HashSet};
 use kraftlint_reading::source::{FileId, Span};
 
@@ -20,8 +20,8 @@ pub struct ComposeFacts {
     pub launches: HashMap<DeploymentRef, ProjectLaunch>,
     /// The name under which each Compose project runs.
     pub project_names: HashMap<DeploymentRef, ProjectName>,
-    /// The services with an `env_file` that look like nodes, even if that file is needed to be sure.
-    pub likely_nodes_with_env_file: Vec<ProcessRef>,
+    /// For each project, the indexes of the services with an `env_file` that look like nodes, even if only that file can tell.
+    pub likely_nodes_with_env_file: HashMap<DeploymentRef, Vec<usize>>,
     /// The examples that were read in place of a missing env file, each with the path of that file.
     pub env_examples: HashMap<FileId, String>,
     /// Whether some values in `env_examples` are treated as unknown, because each host is meant to fill in its own.

@@ -2,6 +2,7 @@
 
 use super::{is_any_of, words};
 use crate::source::{Role, path, role_of};
+use crate::words::{contains_any, starts_with_any};
 
 /// Returns the text after the last dot in the file name, or an empty string if the name has no dot.
 pub fn extension(file: &str) -> &str {
@@ -45,12 +46,12 @@ pub fn is_application_code(file: &str) -> bool {
 
 /// Returns `true` if the name shows that a file deploys no settings: it is prose, a log, source code, or an asset such as an image.
 pub fn is_prose_code_or_asset(file: &str) -> bool {
-    const PROSE: &str =
-        "adoc asciidoc diff htm html ipynb log markdown md mdx org out patch qmd rmd rst tex txt wiki";
+    const PROSE: &str = "adoc asciidoc csv cursorrules diff drawio err golden htm html ipynb log markdown md mdc mdx mmd org out patch puml \
+         qmd rmd rst tex txt wiki";
     const CODE: &str =
-        "clj css cxx dart erl fs h hpp hs jsx less lua m pl pyi scss svelte swift tsx vb vue zig";
+        "bats clj css cxx dart erl fs h hpp hs jsx less lua m pl pyi r scss svelte swift tsx vb vue zig";
     const ASSETS: &str = "class crt gif gz ico jar jks jpeg jpg key lock map p12 pdf pem png pyc snap svg ttf webp woff woff2 zip";
-    const PROSE_NAMES: [&str; 6] = ["changelog", "changes", "history", "notes", "readme", "todo"];
+    const PROSE_NAMES: [&str; 7] = ["changelog", "changes", "history", "notes", "readme", "runbook", "todo"];
 
     // `server.properties.txt` is a configuration file despite its extension.
     if super::split_after_extension(file).is_some_and(|(_, suffix)| suffix == ".txt") {
@@ -60,8 +61,9 @@ pub fn is_prose_code_or_asset(file: &str) -> bool {
     let mut extensions = [PROSE, CODE, ASSETS].into_iter().flat_map(str::split_ascii_whitespace);
     is_source_code_or_sql(file)
         || is_any_of(name, &PROSE_NAMES)
-        // A rotated log, such as `server.log.2026-01-13-15`.
-        || name.split_once(".log.").is_some_and(|(_, suffix)| suffix.starts_with(|c: char| c.is_ascii_digit()))
+        || starts_with_any(name, &["README.", "INSTALL"])
+        // A rotated log, such as `server.log.1` or `server.log-20260113`.
+        || contains_any(name, &[".log.", ".log-"])
         || extensions.any(|known| known.eq_ignore_ascii_case(extension))
 }
 

@@ -102,7 +102,7 @@ impl<'a> ComposeFileCache<'a> {
         cache.insert(file, parsed)
     }
 
-    /// Reads the example for the missing env file at `path`, if there is one. Its unknown and unset values are holes.
+    /// Reads the example for the missing env file at `path`, if there is one. What is unknown or left to fill in becomes a hole.
     pub(super) fn example_for(&mut self, path: &str) -> Option<ParsedExample<'a>> {
         let usage = self.examples.get(path)?;
         let file = self.open(&usage.path).ok()?;
@@ -110,11 +110,11 @@ impl<'a> ComposeFileCache<'a> {
 
         let mut dotenv = Rc::unwrap_or_clone(self.dotenv(file, EnvFileFormat::Dotenv));
         for entry in &mut dotenv.entries {
-            let name = entry.key.as_str();
-            if let Some(value) = &mut entry.value
-                && (usage.unknown.contains(name) || usage.unset.contains(name))
-            {
+            let (name, Some(value)) = (entry.key.as_str(), &mut entry.value) else { continue };
+            if usage.unknown.contains(name) {
                 value.text = Text::hole(value.text.place());
+            } else if usage.unset.contains(name) {
+                value.text = (usage.without_placeholders)(name, &value.text);
             }
         }
         Some(ParsedExample { file, dotenv, usage })

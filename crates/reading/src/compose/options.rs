@@ -49,10 +49,14 @@ pub struct RunOptions {
 pub struct EnvExample {
     /// The path of the example.
     pub path: String,
-    /// The variables without a usable value. A default in a compose file still applies, and a container gets an unknown value.
+    /// The variables that are left to fill in. For interpolation they are unset, so that a default applies.
     pub unset: HashSet<String>,
+    /// Returns what a container gets for an `unset` variable: its value, with holes for the parts to fill in.
+    pub without_placeholders: fn(name: &str, value: &Text) -> Text,
     /// The variables that are set, but probably to another value in the real file.
     pub unknown: HashSet<String>,
+    /// Whether the example is only used for an `env_file`, which still counts as unread, because it may have more variables.
+    pub is_partial: bool,
 }
 
 /// One `[[project]]` in the settings: what one `docker compose` command would read.

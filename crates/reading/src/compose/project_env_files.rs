@@ -133,7 +133,9 @@ impl ProjectEnvReader<'_, '_> {
             Ok(()) => {}
             // Compose also ignores a directory called `.env`.
             Err(ReadError::Missing | ReadError::Directory) => {
-                if let Some(example) = self.file_cache.example_for(&path) {
+                if let Some(example) =
+                    self.file_cache.example_for(&path).filter(|example| !example.usage.is_partial)
+                {
                     self.read_example(example);
                 }
             }

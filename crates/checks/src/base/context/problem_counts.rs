@@ -109,6 +109,20 @@ impl ProblemCounts {
         counts
     }
 
+    /// Forgets the errors of each node that has one from an example such as `kafka.env.example`. The real node may well
+    /// run, and have data.
+    pub(crate) fn forget_errors_of_examples(&mut self, findings: &[Finding], model: &Model) {
+        let errors = findings
+            .iter()
+            .filter(|finding| finding.is_error() && finding.assessment.example_ceiling.is_some());
+        let nodes: HashSet<&NodeRef> = errors.flat_map(|finding| &finding.nodes).collect();
+        self.errors.retain(|(node, _)| !nodes.contains(node));
+        self.wrong_keys.retain(|node, _| !nodes.contains(node));
+        for node in nodes.into_iter().filter_map(|node| model.node(*node)) {
+            self.refused.entry(node.name.clone()).and_modify(HashSet::clear);
+        }
+    }
+
     /// Records that the nodes and the client of `finding` may not start, and the finding's key if that is certain.
     fn record_refusal(&mut self, finding: &Finding, model: &Model) {
         // With several nodes, the finding does not say which one fails. If Compose rejects the file, Kafka never

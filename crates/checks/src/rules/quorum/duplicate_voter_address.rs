@@ -43,6 +43,12 @@ fn check_advertised_addresses(cx: &OneCluster<'_>, out: &mut Sink) {
     }
 
     for ((host, port), advertisers) in links_by_address {
+        // A host that all controllers advertise, and that none of them lists, is a placeholder such as `CHANGE_ME`.
+        let is_at_host =
+            |link: &NodeLink<'_>| link.address.host().is_some_and(|other| other.eq_ignore_ascii_case(&host));
+        if cx.links.to_controllers.iter().all(is_at_host) && !cx.links.listed.iter().any(is_at_host) {
+            continue;
+        }
         let owner = advertisers.iter().find(|(node, _)| seems_to_own(cx, node, &host));
         let Some(&(owner, owners_link)) = owner.or(advertisers.first()) else { continue };
         for (node, link) in advertisers {

@@ -55,7 +55,9 @@ pub(super) fn conditions_of_success(roster: &ClusterRoster<'_>, answers: &[Answe
 /// Returns the assumption about a missing env file, if a node has a value from an example such as `.env.example`.
 pub(super) fn example_condition(roster: &ClusterRoster<'_>) -> Option<&'static str> {
     let real_path = roster.nodes.iter().find_map(|node| file_replaced_by_example(roster.cx.model, node))?;
+    let is_filled_in = roster.nodes.iter().any(|node| !node.values_in_missing_env_files.is_empty());
     Some(match path::file_name(real_path) {
+        _ if is_filled_in => "each missing env file is filled in from its example",
         ".env" => "the missing .env has the same values as its example",
         _ => "the missing env file has the same values as its example",
     })

@@ -16,12 +16,16 @@ pub(super) fn add_hindrances(
     faults: &[VerdictFault<'_>],
 ) {
     // An example does not show whether the running nodes have the problem.
-    for fault in faults.iter().filter(|fault| !fault.finding.assessment.needs_example) {
+    for fault in faults.iter().filter(|fault| !depends_on_example(fault.finding)) {
         let Some(ability) = lost_ability(roster, fault) else { continue };
         for node in hindered_nodes(roster, fault) {
             *hindrances.entry(node).or_default().entry((ability, fault.finding.code)).or_default() += 1;
         }
     }
+}
+
+fn depends_on_example(finding: &Finding) -> bool {
+    finding.assessment.needs_example || finding.assessment.example_ceiling.is_some()
 }
 
 /// Returns what `fault` keeps its nodes from doing, or `None` if they can still join and replicate.

@@ -28,14 +28,17 @@ const SERVER_KEYS: [&str; 8] = [
 
 const CODECS: [&str; 4] = ["gzip", "snappy", "lz4", "zstd"];
 
-/// The names that Kafka's clients have for a producer's codec. The last one is kcat's `-z`.
+/// kcat's `-z`, once it is normalized.
+const KCAT_CODEC_OPTION: &str = " z ";
+
+/// The names that Kafka's clients have for a producer's codec.
 const CODEC_KEYS: [&str; 6] = [
     "compressiontype",
     "compressioncodec",
     "kafkacompress",
     "producercompression",
     "batchcompression",
-    " z ",
+    KCAT_CODEC_OPTION,
 ];
 
 /// Words that show that the codec after them is not the producer's.
@@ -61,6 +64,10 @@ pub(super) struct OwnerClues {
     /// The topics that the text names. A topic that is not a literal name is a hole.
     pub(super) topics: Vec<Text>,
     pub(super) compresses: bool,
+    /// Whether the text sets a producer's codec to anything but `none`, such as a constant.
+    has_codec_setting: bool,
+    /// Whether a variable or option for compression has the name of a codec as its value.
+    has_codec_variable: bool,
     pub(super) mentions_kafka: bool,
     /// Whether the text has a setting for the brokers' addresses, even if its value is unknown.
     pub(super) names_brokers: bool,
@@ -115,6 +122,12 @@ impl OwnerClues {
         self.produces |= has(&["produce", "acks", "lingerms"]) || text.contains(" -P");
         self.consumes |= has(&["consume", "groupid"]) || text.contains(" -C");
         self.compresses |= names_codec(&normalized) && selects_codec(&normalized, &relaxed_name(heading));
+        // The codec may be in another statement: `COMPRESSION = 'gzip'` and `compression_type=COMPRESSION`.
+        self.has_codec_setting |=
+            CODEC_KEYS.iter().any(|key| *key != KCAT_CODEC_OPTION && normalized.contains(key))
+                && !has(&["none"]);
+        self.has_codec_variable |= has(&["compress", "codec"]) && names_codec(&normalized);
+        self.compresses |= self.has_codec_setting && self.has_codec_variable;
 
         if let Some(profile) = spring_profile(text, heading) {
             self.profile = Some(profile.to_owned());

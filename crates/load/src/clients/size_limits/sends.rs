@@ -95,14 +95,13 @@ impl SendingFiles {
         for file in distinct(files) {
             let name = reader.sources.name(file);
             let code = by_name::is_source_code(name).then(|| reader.code(file));
-            // A limit for Kafka Streams also applies to the topologies in other files.
-            let mut sent_to = match code {
-                Some(code) if !topics::builds_streams(code.as_str()) => topics::sent_to(&code),
-                _ => Vec::new(),
-            };
-            if sent_to.is_empty() {
-                sent_to =
-                    module_folder(name).and_then(|module| by_module.get(module)).cloned().unwrap_or_default();
+            let mut sent_to = code.as_ref().map(topics::sent_to).unwrap_or_default();
+            // A limit for Kafka Streams also applies to the topologies in the module's other files.
+            let builds_streams = code.is_some_and(|code| topics::builds_streams(code.as_str()));
+            if (sent_to.is_empty() || builds_streams)
+                && let Some(in_module) = module_folder(name).and_then(|module| by_module.get(module))
+            {
+                sent_to.clone_from(in_module);
             }
             by_file.insert(file, sent_to);
         }

@@ -23,8 +23,10 @@ pub(super) fn read(
     subject: ScriptSubject,
 ) -> ScriptFile {
     let mut releases = reader.mentioned_releases(file);
+    let may_use_release = reader.mentions(file, &["kafka", "KAFKA"])
+        && reader.mentions(file, &["kafka-server-start", "kafka-storage", "VERSION", "kafka_2"]);
     // A container has its release from its image, and its own files to source.
-    if !reader.scripts_in_containers.contains(&file) && reader.mentions(file, &["kafka", "KAFKA"]) {
+    if may_use_release && !reader.scripts_in_containers.contains(&file) {
         releases.extend(sourced_releases(reader, file));
     }
 

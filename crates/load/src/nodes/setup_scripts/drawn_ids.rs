@@ -67,7 +67,8 @@ fn have_own_role_and_host(node: &Node, other: &Node) -> bool {
         return false;
     }
     match node.machine_address().zip(other.machine_address()) {
-        Some((own, theirs)) => own != theirs,
+        // A name may resolve to any IP address.
+        Some((own, theirs)) => own != theirs && address::is_ip(own) == address::is_ip(theirs),
         None => node.quorum_spans_hosts(),
     }
 }

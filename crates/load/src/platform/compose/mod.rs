@@ -119,11 +119,10 @@ fn add_deployment(
 
     let StartedProject { mut project, starts, stage, family, host, earlier, .. } = started;
     blame_missing_env_file(&mut project, &starts);
-    for (process, service) in project.services.iter_mut().enumerate() {
+    for (process, service) in project.services.iter().enumerate() {
         let has_env_file = service.other_options.iter().any(|option| option.name == ENV_FILE_OPTION_NAME);
         if has_env_file && nodes::looks_like_node(service) {
-            examples::add_unknown_roles(reader.files, service);
-            model.compose.likely_nodes_with_env_file.push(ProcessRef { deployment, process });
+            model.compose.likely_nodes_with_env_file.entry(deployment).or_default().push(process);
         }
     }
 

@@ -151,12 +151,7 @@ impl Discovery {
             if contains_any_word(content.bytes(), &ROLE_AND_VOTER_KEYWORDS) && has_unknown_format(&path) {
                 self.unrecognised.push(path.clone());
             }
-            let role = if has_plausible_name {
-                role_by_content(&path, &content)
-            } else {
-                unusual_names::has_size_limit(&path, &content).then_some(Role::Properties)
-            };
-            if let Some(role) = role {
+            if has_plausible_name && let Some(role) = role_by_content(&path, &content) {
                 self.add_unless_ignored(reader, roots, path, role);
             }
         }

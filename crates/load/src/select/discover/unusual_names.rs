@@ -61,14 +61,9 @@ pub(super) fn detect_role(path: &str, content: &FileContent) -> Option<Role> {
 }
 
 /// Returns `true` for the settings of a topic or a client that include a message size limit, such as `orders.conf`.
-pub(super) fn has_size_limit(path: &str, content: &FileContent) -> bool {
-    let is_in_use = || {
-        let is_copy = by_name::split_after_extension(path).is_some()
-            || by_name::is_backup_name(by_name::extension(path));
-        !by_name::is_sample(path)
-            && (by_name::has_generic_extension(path) || !(is_copy || by_name::is_template(path)))
-    };
-    if !contains_any_word(content.bytes(), &["max.message.bytes", "max.request.size"]) || !is_in_use() {
+fn has_size_limit(path: &str, content: &FileContent) -> bool {
+    let is_in_use = by_name::has_generic_extension(path) && !by_name::is_sample(path);
+    if !is_in_use || !contains_any_word(content.bytes(), &["max.message.bytes", "max.request.size"]) {
         return false;
     }
 

@@ -46,8 +46,10 @@ fn unedited_sample_verdict(servers: &ServerFiles, sample: &ServerFile) -> Option
     // On a single machine, people run the sample of one role with edited files for the other.
     let expects_sample = |file: &&ServerFile| {
         let is_local = !file.node.advertises_reachable_address();
+        // Any other controller probably has its brokers on other machines, so only a clash of ids is worth reporting.
+        let has_same_id = file.node.id() == sample.node.id();
         same_node::share_quorum(&file.node, &sample.node)
-            && (is_local || (is_only_broker && !has_broker_elsewhere(servers, file)))
+            && (is_local || (is_only_broker && has_same_id && !has_broker_elsewhere(servers, file)))
     };
     let is_expected = sample.suspicion.is_none() && edited.iter().any(expects_sample);
 

@@ -31,8 +31,8 @@ pub(super) struct LinkMembers<'m> {
     by_port: OnceCell<HashMap<u16, Vec<&'m Node>>>,
     /// The first voter with each host (lower case).
     voters_by_host: OnceCell<HashMap<Cow<'m, str>, Voter<'m>>>,
-    /// The number of controllers whose voter entry has one of their own addresses.
-    voters_at_own_address: OnceCell<usize>,
+    /// The number of controllers whose voter entry has one of their own addresses, and of those with [a similar name](has_similar_name).
+    voters_at_own_address: OnceCell<(usize, usize)>,
 }
 
 impl<'m> LinkMembers<'m> {
@@ -124,7 +124,12 @@ impl<'m> LinkMembers<'m> {
     }
 
     /// Returns a barrier if `host`, the address of the voter `node`, belongs to another cluster instead of this one.
-    pub(super) fn owner_in_other_cluster(&self, node: &'m Node, host: &str) -> Option<LinkBarrier<'m>> {
+    pub(super) fn owner_in_other_cluster(
+        &self,
+        node: &'m Node,
+        host: &str,
+        port: u16,
+    ) -> Option<LinkBarrier<'m>> {
         let model = self.model;
         // Unrelated clusters often use the same short names, and the same names of Kubernetes Services.
         let is_local_name =
@@ -135,6 +140,7 @@ impl<'m> LinkMembers<'m> {
         let owner = model.cluster_nodes_claiming(self.cluster, host).into_iter().find(|other| {
             !self.contains(other)
                 && !model.may_be_unused(other)
+                && is_for_own_quorum(other, host, port)
                 && machine_addresses(model, other).any(|address| address.eq_ignore_ascii_case(host))
         })?;
 
@@ -231,16 +237,21 @@ impl<'m> LinkMembers<'m> {
         host: &str,
         listeners: &[Listener<'m>],
     ) -> Option<LinkOutcome<'m>> {
-        let matching_voters = *self.voters_at_own_address.get_or_init(|| {
+        let count_voters = |is_at: fn(&Node, &str) -> bool| {
             self.controllers
                 .iter()
-                .filter(|controller| {
-                    controller.host_as_voter().is_some_and(|host| controller.has_address(host))
-                })
+                .filter(|voter| voter.host_as_voter().is_some_and(|host| is_at(voter, host)))
                 .count()
-        });
-        let shares_id = || self.by_id.get(&node.id()).is_some_and(|controllers| controllers.len() > 1);
-        if matching_voters == 0 || node.has_address(host) || shares_id() {
+        };
+        let (matching_voters, similar_voters) = *self
+            .voters_at_own_address
+            .get_or_init(|| (count_voters(Node::has_address), count_voters(has_similar_name)));
+        // If the whole quorum has a domain of its own, the first labels still show which voter is which node.
+        let is_expected = match matching_voters {
+            0 => similar_voters == 0 || has_similar_name(node, host),
+            _ => node.has_address(host),
+        };
+        if is_expected || self.by_id.get(&node.id()).is_some_and(|controllers| controllers.len() > 1) {
             return None;
         }
 
@@ -288,6 +299,21 @@ pub(super) fn advertised_ports(node: &Node, host: &str) -> Vec<u16> {
         .filter(|listener| listener.host.as_str().eq_ignore_ascii_case(host))
         .filter_map(|listener| listener.port())
         .collect()
+}
+
+/// Whether the name `host` has the same first label as one of the node's addresses.
+fn has_similar_name(node: &Node, host: &str) -> bool {
+    !address::is_ip(host)
+        && addresses(node).any(|own| first_label(own).eq_ignore_ascii_case(first_label(host)))
+}
+
+/// Whether `host:port`, an address on the machine of `owner`, is used by the owner's cluster: the owner lists it, or is a
+/// controller with that port. Otherwise two clusters may just share a machine.
+fn is_for_own_quorum(owner: &Node, host: &str, port: u16) -> bool {
+    let entries = owner.quorum_addresses().unwrap_or_default();
+    let mut controller_listeners = owner.controller_listeners().into_iter().flatten();
+    entries.iter().any(|entry| entry.port == port && entry.host.eq_ignore_ascii_case(host))
+        || (owner.is_controller() && controller_listeners.any(|listener| listener.port() == Some(port)))
 }
 
 impl Node {

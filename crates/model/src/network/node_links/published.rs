@@ -187,6 +187,15 @@ pub(super) fn is_hostname_on_other_machine(model: &Model, from: &Node, to: &Node
         && process.instance.hostname().is_some_and(|name| name.as_str().eq_ignore_ascii_case(host))
         && project.networks.iter().all(|network| network.maps_ports == Some(true) && !network.is_overlay)
         && publish_same_port(model, from, to)
+        && tcp_ports(model, from).any(is_fixed_for_all_addresses)
+}
+
+/// Whether a second copy of `mapping` would clash on the same machine: it has neither an address nor a variable.
+fn is_fixed_for_all_addresses(mapping: &PortMapping) -> bool {
+    let is_written_in_one_piece = mapping.text.slice().spans().len() == 1;
+    mapping.host_ip.as_deref().is_none_or(address::is_wildcard)
+        && !mapping.host_ip_unknown
+        && is_written_in_one_piece
 }
 
 /// The address that `extra_hosts` has for a name.

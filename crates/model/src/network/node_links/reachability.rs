@@ -142,7 +142,7 @@ impl<'t, 'm> LinkTracer<'t, 'm> {
         if self.asked.id.is_none() || self.asked.id != to.id() {
             return outcome;
         }
-        if let Some(barrier) = members.owner_in_other_cluster(to, host) {
+        if let Some(barrier) = members.owner_in_other_cluster(to, host, self.port) {
             return LinkOutcome::Blocked(barrier);
         }
         match (members.evidence_of_other_host(to, host), outcome) {

@@ -123,7 +123,7 @@ struct ParsedEnvFile {
     is_example: bool,
 }
 
-/// Parses the file of an `env_file` entry, or the example of a missing one. Returns `None` if there is nothing to read. Sets
+/// Parses the file of an `env_file` entry, or the example of a required one that is missing. Returns `None` if there is nothing to read. Sets
 /// `gap` if the variables may be incomplete.
 fn read_env_file(
     loader: &mut ProjectLoader<'_, '_>,
@@ -145,15 +145,14 @@ fn read_env_file(
     let (path, opened) = resolve_and_open(loader, &entry.folder, &entry.path);
     let file = match opened {
         Ok(file) => file,
+        Err(ReadError::Missing) if !entry.is_required => return None,
         Err(reason) => {
-            let is_needed = entry.is_required || reason != ReadError::Missing;
-            let unread =
-                is_needed.then(|| report_unreadable(loader, span, path.clone(), FileKey::EnvFile, &reason));
-            if let Some(example) = loader.file_cache.example_for(&path) {
-                return Some(ParsedEnvFile { path, dotenv: Rc::new(example.dotenv), is_example: true });
+            let unread = report_unreadable(loader, span, path.clone(), FileKey::EnvFile, &reason);
+            let example = loader.file_cache.example_for(&path);
+            if example.as_ref().is_none_or(|example| example.usage.is_partial) {
+                *gap = Some(unread);
             }
-            *gap = unread.or(gap.take());
-            return None;
+            return Some(ParsedEnvFile { path, dotenv: Rc::new(example?.dotenv), is_example: true });
         }
     };
 

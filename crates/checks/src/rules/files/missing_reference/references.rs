@@ -83,8 +83,11 @@ fn reference_finding(
             Some(sample) if path::file_name(path) == ".env" => GapKind::MissingDotenv(sample),
             _ => gap_kinds::adapt_to_partial_input(cx, span, gap_kinds::for_missing_file(path)),
         });
-        // If an example stands in for the file, the verdict names that assumption instead.
-        finding.gap.take_if(|_| cx.model.compose.env_examples.values().any(|replaced| replaced == path));
+        // If an example stands in for the whole file, the verdict names that assumption instead.
+        let is_unread =
+            |service: &Process| service.environment_gap.as_ref().is_some_and(|gap| gap.span == span);
+        let has_example = cx.model.compose.env_examples.values().any(|replaced| replaced == path);
+        finding.gap.take_if(|_| has_example && !deployment.processes.iter().any(is_unread));
     }
     finding
 }

@@ -27,7 +27,7 @@ use examples::Examples;
 use kraftlint_model::LoadedModel;
 use kraftlint_reading::source::Sources;
 
-/// The run that the report is not about: the one without the examples if the main run uses them, and vice versa.
+/// A run that the report is not about. It has either no example, or all of them.
 pub(crate) struct OtherRun {
     pub(crate) loaded: LoadedModel,
     pub(crate) findings: Sink,
@@ -41,16 +41,23 @@ pub(crate) fn merge(findings: &mut Sink, loaded: &mut LoadedModel, mut other: Ot
     let own_index = FindingIndex::new(findings, loaded, settings);
     let other_index = FindingIndex::new(&other.findings, &other.loaded, settings);
 
-    let uses_examples = !loaded.model.compose.env_examples.is_empty();
+    let uses_examples = other.loaded.model.compose.env_examples.is_empty();
     let candidates = if uses_examples {
         let examples = Examples::used_by(loaded);
-        with_examples::limit(findings, loaded, &own_index, &other_index, &examples);
+        with_examples::limit(findings, loaded, settings, &own_index, &other_index, &examples);
         let cx = Context::new(&other.loaded, settings);
         without_examples::lower(&mut other.findings, &cx, &own_index, &examples)
     } else {
         let examples = Examples::used_by(&other.loaded);
         without_examples::lower(findings, &Context::new(loaded, settings), &other_index, &examples);
-        with_examples::limit(&mut other.findings, &other.loaded, &other_index, &own_index, &examples)
+        with_examples::limit(
+            &mut other.findings,
+            &other.loaded,
+            settings,
+            &other_index,
+            &own_index,
+            &examples,
+        )
     };
     apply_ceilings(&mut other.findings);
 

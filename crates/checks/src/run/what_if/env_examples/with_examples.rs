@@ -3,6 +3,7 @@
 use super::counterparts::FindingIndex;
 use super::examples::{Examples, lines_with_variables};
 use crate::base::prelude::*;
+use crate::base::settings::Settings;
 use kraftlint_model::LoadedModel;
 
 /// Sets a ceiling on the findings that only exist, or are more severe, with the examples, except KL903, and drops their
@@ -12,6 +13,7 @@ use kraftlint_model::LoadedModel;
 pub(super) fn limit(
     findings: &mut [Finding],
     loaded: &LoadedModel,
+    settings: &Settings,
     own_index: &FindingIndex,
     without_examples: &FindingIndex,
     examples: &Examples,
@@ -33,8 +35,14 @@ pub(super) fn limit(
             continue;
         }
 
-        let ceiling =
-            if is_likely_real_problem(finding, loaded) { Severity::Warning } else { Severity::Info };
+        // In a comparison, a volume that misses the log directories (KL304) is the only sign that its mount has moved.
+        let may_lose_data =
+            finding.code == Code::KL304 && settings.run.is_compared && !settings.run.is_for_plan;
+        let ceiling = if may_lose_data || is_likely_real_problem(finding, loaded) {
+            Severity::Warning
+        } else {
+            Severity::Info
+        };
         finding.assessment.example_ceiling = severity_without.max(Some(ceiling));
         finding.advice.push(examples.nearest(finding, &loaded.sources).assumption().into());
         finding.fixes.clear();

@@ -35,7 +35,7 @@ pub(super) fn lower(
         }
         match fresh_checkout(finding, &lines, cx.model) {
             Some(checkout) => {
-                finding.push_related(checkout.command, "starts a fresh checkout, without untracked env files")
+                finding.push_related(checkout.command, "starts a fresh checkout, which has no .env")
             }
             None => assume_example(finding, severity_with, examples.nearest(finding, cx.sources), cx),
         }
@@ -72,7 +72,7 @@ fn assume_example(
     finding.fixes.clear();
 }
 
-/// Returns a job that starts the finding's project without its env file, unless something in that job may supply a
+/// Returns a job that starts the finding's project without `.env`, unless something in that job may supply a
 /// variable in one of the finding's `lines`.
 fn fresh_checkout<'m>(
     finding: &Finding,

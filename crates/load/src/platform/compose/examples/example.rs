@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use super::placeholders::is_left_to_fill_in;
+use super::placeholders::{is_left_to_fill_in, without_placeholders};
 use crate::shared::files::examples::{find_example_file, lacks_env_file};
 use crate::shared::prelude::*;
 use kraftlint_knowledge::image::variable::is_for_image;
 use kraftlint_model::Platform;
-use kraftlint_reading::compose::EnvExample;
+use kraftlint_reading::compose::{ComposeProblem, EnvExample};
 use kraftlint_reading::dotenv::{self, Dotenv};
 use kraftlint_reading::interpolate::{UnsetReplacement, VariableValue};
 
@@ -50,7 +50,8 @@ impl Example {
             }
         }
         parsed.entries.retain(|entry| !unset.contains(entry.key.as_str()));
-        let usage = EnvExample { path, unset, unknown: HashSet::default() };
+        let usage =
+            EnvExample { path, unset, without_placeholders, unknown: HashSet::default(), is_partial: false };
         Some(Example { usage, values: resolved_values(&parsed), names })
     }
 }
@@ -71,6 +72,8 @@ pub(super) struct EnvFileUse<'m> {
     pub(super) services: Vec<&'m Process>,
     /// Whether the file is in the `env_file` of the only one of `services`. Otherwise it is the project's `.env`.
     pub(super) is_service_file: bool,
+    /// Whether the project has too many nodes to be one host of a larger cluster.
+    pub(super) is_whole_cluster: bool,
 }
 
 impl<'m> EnvFileUse<'m> {
@@ -81,27 +84,41 @@ impl<'m> EnvFileUse<'m> {
             if !matches!(project.platform, Platform::Compose) {
                 continue;
             }
+            let is_whole_cluster = model.nodes_of(project_ref).count() > MAX_NODES_PER_HOST;
             // `docker stack deploy` does not read `.env`.
             if project.stack_deploy.is_none() {
                 let services =
                     model.nodes_of(project_ref).filter_map(|node| model.process_of(node)).collect();
                 let path = path::child(&project.folder, ".env");
-                uses.push(EnvFileUse { path, project, services, is_service_file: false });
+                uses.push(EnvFileUse { path, project, services, is_service_file: false, is_whole_cluster });
             }
-        }
-        for process_ref in &model.compose.likely_nodes_with_env_file {
-            let Some(project) = model.deployments.get(process_ref.deployment) else { continue };
-            let Some(service) = project.processes.get(process_ref.process) else { continue };
-            for path in service.env_file_options().filter_map(|option| option.file.clone()) {
-                uses.push(EnvFileUse { path, project, services: vec![service], is_service_file: true });
+
+            let likely_nodes =
+                model.compose.likely_nodes_with_env_file.get(&project_ref).into_iter().flatten();
+            let services = Vec::from_iter(likely_nodes.filter_map(|index| project.processes.get(*index)));
+            let is_whole_cluster = is_whole_cluster || services.len() > MAX_NODES_PER_HOST;
+            for service in services {
+                for path in service.env_file_options().filter_map(|option| option.file.clone()) {
+                    uses.push(EnvFileUse {
+                        path,
+                        project,
+                        services: vec![service],
+                        is_service_file: true,
+                        is_whole_cluster,
+                    });
+                }
             }
         }
         uses
     }
 
-    /// Returns `true` if the file does not exist, and the project has no other env file in place of a `.env`.
+    /// Returns `true` if the file does not exist, although the project needs it or has no other env file in its place.
     pub(super) fn is_missing(&self, files: &dyn Files) -> bool {
-        (self.is_service_file || lacks_env_file(self.project)) && files.kind(&self.path) == Kind::Missing
+        if self.is_service_file {
+            let is_reported = |problem: &ComposeProblem| matches!(problem, ComposeProblem::MissingReference { path, .. } if *path == self.path);
+            return self.project.problems.iter().any(is_reported);
+        }
+        lacks_env_file(self.project) && files.kind(&self.path) == Kind::Missing
     }
 
     /// Returns the file that was read. For a `.env`, that may be the `--env-file` that replaces it.
@@ -109,9 +126,9 @@ impl<'m> EnvFileUse<'m> {
         if self.is_service_file { sources.find(&self.path) } else { self.project.env_files.last().copied() }
     }
 
-    /// Returns `true` if the file is for nodes, but for few enough to be one host of a larger cluster.
+    /// Returns `true` if the file is for one host of a larger cluster, or is the `env_file` of a node.
     pub(super) fn may_be_for_one_host(&self) -> bool {
-        (1..=MAX_NODES_PER_HOST).contains(&self.services.len())
+        self.is_service_file || (!self.services.is_empty() && !self.is_whole_cluster)
     }
 
     /// Returns a key that differs between the hosts that run `service`, and between nodes with env files of their own.

@@ -30,7 +30,12 @@ pub(super) fn shared_variables<'u, 'e>(
                 identities(service, sources)
             };
             for identity in identities {
-                let values = Vec::from_iter(identity.variables.iter().map(|name| example.values.get(name)));
+                // The nodes of one project are only meant to fill in their own values if their examples are copies.
+                let values = if env_file.is_whole_cluster {
+                    Vec::from_iter(example.values.values().map(Some))
+                } else {
+                    Vec::from_iter(identity.variables.iter().map(|name| example.values.get(name)))
+                };
                 for ancestor in distinct(path::upwards(&env_file.project.folder).chain([""])) {
                     by_ancestor_and_identity.add((ancestor, identity.clone()), (host, values.clone()));
                 }

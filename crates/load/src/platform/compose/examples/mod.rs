@@ -14,10 +14,9 @@ use crate::shared::files::examples::lacks_env_file;
 use crate::shared::prelude::*;
 use crate::shared::search::variable_references::variable_at_start;
 use example::{EnvFileUse, Example, ExampleUse};
-use kraftlint_knowledge::image::variable::is_server_variable;
 use kraftlint_model::LoadedModel;
 use kraftlint_model::compose::projects::MissingEnvFile;
-use kraftlint_reading::compose::{ComposeService, EnvExample};
+use kraftlint_reading::compose::EnvExample;
 use kraftlint_reading::dotenv;
 use kraftlint_reading::text::HOLE;
 
@@ -25,8 +24,8 @@ use kraftlint_reading::text::HOLE;
 pub(crate) struct EnvExamples {
     /// The examples that have a value for their project or node, by the path of the missing file.
     pub(crate) used: HashMap<String, EnvExample>,
-    /// Whether one of the `used` examples stands in for the `env_file` of a node.
-    pub(crate) replaces_service_file: bool,
+    /// The paths of the missing files in the `env_file` of nodes, among those of `used`.
+    service_files: HashSet<String>,
     /// All examples, by the path of the missing file.
     all: HashMap<String, Example>,
 }
@@ -44,9 +43,10 @@ impl EnvExamples {
         for ExampleUse { env_file, example } in &uses {
             used.entry(env_file.path.clone()).or_insert_with(|| example.usage.clone());
         }
-        let replaces_service_file = uses.iter().any(|example_use| example_use.env_file.is_service_file);
+        let of_services = uses.iter().filter(|example_use| example_use.env_file.is_service_file);
+        let service_files = of_services.map(|example_use| example_use.env_file.path.clone()).collect();
         if used.is_empty() {
-            return EnvExamples { used, replaces_service_file, all };
+            return EnvExamples { used, service_files, all };
         }
 
         let mut unknown = host_specific_variables(files, loaded, &uses, &existing);
@@ -58,7 +58,15 @@ impl EnvExamples {
                 usage.unknown.insert(name);
             }
         }
-        EnvExamples { used, replaces_service_file, all }
+        EnvExamples { used, service_files, all }
+    }
+
+    /// Returns the examples for the `env_file` of nodes, as [partial](EnvExample::is_partial) ones.
+    pub(crate) fn for_services(&self) -> HashMap<String, EnvExample> {
+        let examples = self.used.iter().filter(|(path, _)| self.service_files.contains(*path));
+        examples
+            .map(|(path, example)| (path.clone(), EnvExample { is_partial: true, ..example.clone() }))
+            .collect()
     }
 
     /// Records in a model, whether or not it was `loaded` with the examples, the values that only the real files can supply.
@@ -104,21 +112,6 @@ impl EnvExamples {
             Some((place, MissingEnvFile { path: path.clone(), example }))
         };
         places.into_iter().filter_map(with_file).collect()
-    }
-}
-
-/// Gives `service` unknown roles if all its settings are in a missing `env_file` whose example has roles. It is then a node
-/// even in the model without examples.
-pub(super) fn add_unknown_roles(files: &dyn Files, service: &mut ComposeService) {
-    let Some(InputGap { span, cause: GapCause::MissingEnvFile(path), .. }) = &service.environment_gap else {
-        return;
-    };
-    if service.environment.iter().any(|variable| is_server_variable(variable.name.as_str())) {
-        return;
-    }
-    let Some(example) = Example::read(files, path) else { return };
-    if let Some(name) = example.names.iter().filter(|name| name.ends_with("PROCESS_ROLES")).min() {
-        service.environment.push(Variable::new(Text::decoded(name, *span), Some(Text::hole(*span))));
     }
 }
 

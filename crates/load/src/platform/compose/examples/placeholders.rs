@@ -1,5 +1,7 @@
 //! Recognises the placeholders in an example of an env file, such as `changeme` or `192.168.x.x`, which each user has to replace.
 
+use std::ops::Range;
+
 use super::super::nodes;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::{cluster_id, placeholder};
@@ -26,14 +28,42 @@ fn has_placeholder_host(name: &str, value: &str) -> bool {
     if may_be_host && is_placeholder_host(value) {
         return true;
     }
-    value.split(',').filter_map(host_in_address).any(is_placeholder_host)
+    !placeholder_hosts(value).is_empty()
 }
 
-/// Returns the host in one entry of a list of listeners or voters.
-fn host_in_address(entry: &str) -> Option<&str> {
-    let (before_port, _) = entry.rsplit_once(':')?;
-    // `QUORUM:PLAINTEXT` is not an address, but an entry of the protocol map.
-    if before_port.contains(['/', '@', '.']) { before_port.rsplit(['/', '@', ' ']).next() } else { None }
+/// Returns a `value` that [is left to fill in](is_left_to_fill_in), with a hole for each placeholder. The ids, ports and
+/// listener names in a list of addresses stay known.
+pub(super) fn without_placeholders(name: &str, value: &Text) -> Text {
+    let with_holes = placeholder::replace_with_holes(value);
+    let mut result = Text::empty_at(value.place());
+    let mut copied_until = 0;
+    for host in placeholder_hosts(with_holes.as_str()) {
+        result.push(with_holes.slice().range(copied_until..host.start));
+        copied_until = host.end;
+        result.push_hole(with_holes.slice().range(host).span());
+    }
+    result.push(with_holes.slice().range(copied_until..with_holes.as_str().len()));
+
+    let has_known_parts = result.slice().has_hole() && !is_left_to_fill_in(name, &result);
+    if has_known_parts { result } else { Text::hole(value.place()) }
+}
+
+/// Returns the byte ranges of the [placeholders for hosts](is_placeholder_host) in a list of listeners or voters.
+fn placeholder_hosts(list: &str) -> Vec<Range<usize>> {
+    let mut ranges = Vec::new();
+    let mut offset = 0;
+    for entry in list.split(',') {
+        if let Some((before_port, _)) = entry.rsplit_once(':') {
+            let host_start = before_port.rfind(['/', '@', ' ']).map_or(0, |separator| separator + 1);
+            // `QUORUM:PLAINTEXT` is not an address, but an entry of the protocol map.
+            let is_address = before_port.contains(['/', '@', '.']);
+            if is_address && before_port.get(host_start..).is_some_and(is_placeholder_host) {
+                ranges.push(offset + host_start..offset + before_port.len());
+            }
+        }
+        offset += entry.len() + 1;
+    }
+    ranges
 }
 
 /// Returns `true` for a host that only shows what to write, such as `192.168.x.x`, `SERVER_IP` or `1.2.3.4`.
