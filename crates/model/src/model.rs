@@ -64,7 +64,7 @@ pub struct LoadedModel {
     /// If there are files saved from running nodes: the same paths, loaded in the other views. The checks move these models out.
     pub other_views: Vec<(SnapshotView, LoadedModel)>,
     /// If a missing env file has an example: the same files, loaded without any example and with all examples, except for the way in
-    /// which this model was loaded. The checks move these models out. Empty if anything was saved from a running cluster.
+    /// which this model was loaded. The checks move these models out.
     pub example_alternatives: Vec<LoadedModel>,
 }
 

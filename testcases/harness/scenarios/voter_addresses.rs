@@ -32,7 +32,16 @@ pub(super) fn trials() -> Vec<Trial> {
 
 fn summary(c: &mut Complaints) {
     let misspelt = OWN.replace("oak3.example", "oak3.exmaple");
-    for (voters, status) in [(OWN, "holds"), (SHORT, "holds"), (ELSEWHERE, "holds"), (&misspelt, "unknown")] {
+    let own_domain = OWN.replace(".example.org", ".quorum.example.net");
+    let swapped = own_domain.replace("1@oak1", "1@oak2").replace("2@oak2", "2@oak1");
+    for (voters, status) in [
+        (OWN, "holds"),
+        (SHORT, "holds"),
+        (ELSEWHERE, "holds"),
+        (&own_domain, "holds"),
+        (&misspelt, "unknown"),
+        (&swapped, "unknown"),
+    ] {
         let folder = scratch::new_folder();
         write_nodes(folder.path(), voters);
         c.equal(voters, &status, &status_of_voters(folder.path()).as_str());
