@@ -516,5 +516,11 @@ fn only_in_example(c: &mut Complaints) {
     c.equal("--strict", &1, &code);
     c.has(&text, &["error[KL903]", "kafka.env could not be read"]);
     c.lacks(&text, &["Skipped file"]);
-    c.equal("a comparison", &0, &output(&revisions(&files, &[], &[]), &["--before", "before", "after"]).0);
+    let same = revisions(&files, &[], &[]);
+    c.equal("a comparison", &0, &output(&same, &["--before", "before", "after"]).0);
+    c.equal(
+        "a plan has no node to compare",
+        &3,
+        &output(&same, &["changes", "--before", "before", "after"]).0,
+    );
 }

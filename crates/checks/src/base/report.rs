@@ -61,8 +61,10 @@ impl Report {
 
     /// Returns `true` if no Kafka configuration was found that could be checked.
     pub fn nothing_found(&self) -> bool {
-        let is_unread =
-            |finding: &Diagnostic| finding.code == Code::KL903 && finding.severity == Severity::Info;
+        // A node that only exists with the values of an example was not compared in a plan.
+        let is_unread = |finding: &Diagnostic| {
+            finding.needs_example || (finding.code == Code::KL903 && finding.severity == Severity::Info)
+        };
         // A change that deletes the only cluster leaves no nodes, and no finding if the deletion is accepted. It was
         // still checked, as a file of the earlier revision among the sources shows.
         let has_deletion =
