@@ -149,6 +149,8 @@ fn clusters_in_one_file(c: &mut Complaints) {
 fn nearest_step(c: &mut Complaints) {
     let compose = with_keys(&single(), "env_file: .env").replace("NODE_ID: 1", "NODE_ID: ${ELM_ID}");
     let out = check(&[("compose.yml", &compose), (".env.example", "ELM_ID=1\n")]);
+    c.has(&out, &["should start if the missing .env has the same values as its example"]);
+    let out = check(&[("compose.yml", &compose), (".env.example", "ELM_ID=\n")]);
     c.has(&out, &["Copy .env.example to .env"]);
     c.lacks(&out, &["kraftlint-nodes"]);
 
