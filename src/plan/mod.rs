@@ -10,9 +10,9 @@
 //! A *doubt* is a sentence that tells the user why the plan may be incomplete, such as a changed file that kraftlint
 //! cannot read. A plan with a doubt "needs review". Values that may be secrets are left out of a plan.
 
+mod admin_calls;
 mod container;
 mod data_location;
-mod deleting_commands;
 mod deployers;
 mod difference;
 mod document;
@@ -115,7 +115,6 @@ impl<'r> ChangePlan<'r> {
             unknown.extend(edits.doubts_by_file.into_values());
         }
         unknown.extend(left_out.iter().map(|file| format!("{file} {NOT_COMPARED}")));
-        unknown.extend(deleting_commands::doubts(&old, &new));
         unknown.extend(doubt_about_disabled_rules(before, after));
         ChangePlan {
             report: &after.report,
@@ -242,6 +241,10 @@ struct DeploymentEdits {
 impl DeploymentEdits {
     fn find<'r>(old: &IndexedRevision<'r>, new: &IndexedRevision<'r>, changes: &[ClusterChange<'_>]) -> Self {
         let mut doubts_by_file = unfollowed_lines::doubts(old, new, changes);
+        for place in admin_calls::unreviewed(old, new) {
+            let doubt = format!("{place}: review this call, which changes the cluster and has new arguments");
+            doubts_by_file.entry(place.file).or_insert(doubt);
+        }
         let deployer_doubts = deployers::doubts(old, new);
 
         let files_with_commands = deployer_doubts.keys().filter(|file| deployers::has_commands(new, file));

@@ -45,8 +45,10 @@ pub(super) fn doubts<'r>(
     let mut doubts = BTreeMap::new();
     let changed = BTreeMap::from_iter(new.edited_lines(&old));
     for (file, mut removed) in old.edited_lines(&new) {
-        // It is harmless to stop calling a task that deletes data.
-        removed.retain(|line| line.reason != LineRelevance::CallsRemoval);
+        // It is harmless to stop calling a task that deletes data, or an admin tool.
+        removed.retain(|line| {
+            !matches!(line.reason, LineRelevance::CallsRemoval | LineRelevance::RunsAdminTool)
+        });
         let changed_numbers = Vec::from_iter(changed.get(file).into_iter().flatten().map(|line| line.number));
         if !NewReviewComments::new(before, after, file).cover_removal(removed.len(), &changed_numbers)
             && let Some(doubt) = old.describe(file, &removed, "removed")
@@ -180,6 +182,9 @@ fn lines_that_lost_options<'r>(
 
 fn describe_relevance(reason: LineRelevance) -> &'static str {
     match reason {
+        LineRelevance::RunsAdminTool => "changes the cluster with one of Kafka's tools",
+        LineRelevance::SetsRetention => "decides which messages a topic keeps",
+        LineRelevance::ChangesFolder => "decides which folder `docker run` mounts for Kafka's data",
         LineRelevance::RunsCompose => "affects how Compose runs Kafka",
         LineRelevance::NamesData => "refers to a Kafka data directory",
         LineRelevance::CallsRemoval => "calls a task that can delete Kafka's volumes or data",

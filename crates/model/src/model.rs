@@ -89,6 +89,8 @@ pub struct Model {
     pub nodes: Table<NodeRef, Node>,
     /// What the holes in the data locations of nodes stand for. Only collected when two revisions are compared.
     pub hole_sources: HoleSources,
+    /// The keys of the scripts, targets and jobs that may deploy a node. Only collected when two revisions are compared.
+    pub routines: HashSet<String>,
     /// What the files saved from running nodes have added.
     pub snapshots: NodeSnapshots,
     /// An index of the Kubernetes resources by name. Built on first use.

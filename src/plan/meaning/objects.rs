@@ -73,7 +73,13 @@ fn of_topic(difference: &PlanDifference, field: Option<&str>) -> Meaning {
         (
             Some("spec.partitionCount" | "spec.partitions"),
             Some(BeforeAndAfter { old: PrintableValue::Set(old), new: PrintableValue::Set(new) }),
-        ) => Meaning::harmless_if(new.parse::<u32>().ok() > old.parse().ok()),
+        ) => Meaning::harmless_if(
+            matches!((old.parse::<u32>(), new.parse::<u32>()), (Ok(old), Ok(new)) if new > old),
+        ),
+        (
+            Some("spec.partitionCount" | "spec.partitions"),
+            Some(BeforeAndAfter { old: PrintableValue::Unknown, .. }),
+        ) => Meaning::NotUnderstood,
         _ => Meaning::Checked,
     }
 }

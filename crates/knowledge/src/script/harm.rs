@@ -90,9 +90,21 @@ pub fn is_understood(command: &Command) -> bool {
         // Kafka refuses a log directory that contains `lost+found`, so scripts often remove that folder.
         "rm" | "rmdir" => operands.clone().next().is_some() && operands.all(is_lost_and_found),
         "cp" | "tee" => operands.last().is_some_and(is_settings_file),
-        "sed" => !command.has_word_with("-i") || operands.last().is_some_and(is_settings_file),
+        "sed" if command.texts().any(|word| word.contains("meta.properties")) => {
+            sed_only_prints(command.texts())
+        }
+        "sed" => sed_only_prints(command.texts()) || operands.last().is_some_and(is_settings_file),
         _ => runs_read_only_program(command),
     }
+}
+
+/// Returns `true` if a call of `sed` with these `words` has only options that are known to leave its files alone, and no `w FILE`.
+pub fn sed_only_prints<'w>(mut words: impl Iterator<Item = &'w str>) -> bool {
+    words.all(|word| match word.strip_prefix('-') {
+        Some("-expression" | "-quiet" | "-regexp-extended" | "-silent") => true,
+        Some(letters) => letters.chars().all(|letter| "Eenrsuz".contains(letter)),
+        None => !word.starts_with("w ") && !word.contains("/w "),
+    })
 }
 
 /// Returns `true` if the program of `command` changes nothing. Redirections are not considered.

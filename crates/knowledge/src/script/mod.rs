@@ -66,8 +66,8 @@ pub use file_kinds::{
 pub use folder_copies::{FolderCopy, folder_copies};
 pub use heredoc::{HereDocument, here_document_written_to, here_documents, here_documents_in};
 pub use kafka_tools::{
-    CreateTopic, DeleteTopic, FormatCall, FormatClusterId, ServerStart, create_topic, delete_topic,
-    produced_topic, server_start,
+    CreateTopic, DeletingCall, FormatCall, FormatClusterId, RETENTION_KEYS, ServerStart, changes_cluster,
+    create_topic, deleting_calls, may_change_cluster, produced_topic, server_start,
 };
 pub use keytool::KeytoolCertificate;
 pub(crate) use paths::has_extension;

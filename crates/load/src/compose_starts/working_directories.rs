@@ -10,7 +10,7 @@ use kraftlint_model::scripts::deploy_routines::DeployRoutine;
 /// How a project that used `${PWD}` was deployed in the earlier revision.
 struct EarlierUse<'m> {
     directory: WorkingDirectory,
-    deploys: &'m [DeployRoutine],
+    deploys: Vec<&'m DeployRoutine>,
 }
 
 /// Sets the working directory in the project name of each project that uses `${PWD}`.
@@ -71,9 +71,10 @@ fn earlier_use<'r>(reader: &Reader<'r>, model: &Model, project: DeploymentRef) -
     Some(EarlierUse { directory, deploys: deploy_routines(earlier_model, *earlier_project) })
 }
 
-/// Returns the routines that deploy the first node of `project`.
-fn deploy_routines(model: &Model, project: DeploymentRef) -> &[DeployRoutine] {
-    model.nodes_of(project).next().map_or(&[], |node| &node.deploy_effects.deploys)
+/// Returns the routines that start the first node of `project`.
+fn deploy_routines(model: &Model, project: DeploymentRef) -> Vec<&DeployRoutine> {
+    let deploys = model.nodes_of(project).take(1).flat_map(|node| &node.deploy_effects.deploys);
+    deploys.filter(|deploy| !deploy.starts.is_empty()).collect()
 }
 
 /// Returns `true` if `file` contains `--project-directory`, or names `compose_file` with a folder, as in `-f ops/compose.yml`.

@@ -13,10 +13,12 @@ pub struct DeployEffects {
     pub is_on_hold: bool,
     /// The tag of the init image of Confluent's operator, which is the release of the operator.
     pub operator_release: Option<String>,
-    /// A command or a task that deletes one of the node's data directories each time that it runs.
+    /// A command or a task that deletes one of the node's data directories, each time that it runs or only the first time.
     pub erasure: Option<DataErasure>,
     /// A command of the node's container or init containers that deletes one of its data directories before Kafka starts.
     pub erasure_at_start: Option<DataErasure>,
+    /// The names of the files that the start commands create with `touch` or a redirection.
+    pub created_files: BTreeSet<String>,
     /// The scripts, units, targets and jobs that deploy the node, with the data that each of them deletes.
     pub deploys: Vec<DeployRoutine>,
     /// The places of the scripts and units whose commands were followed.
@@ -42,4 +44,6 @@ pub struct DataErasure {
     pub place: Span,
     /// The directory, as Kafka sees it.
     pub dir: String,
+    /// The name of a file that the same script creates, if the command only runs while that file is missing.
+    pub marker: Option<String>,
 }

@@ -49,6 +49,12 @@ pub struct UnfollowedLine {
 /// What a line has to do with a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LineRelevance {
+    /// The line calls one of Kafka's admin tools, to alter or delete something.
+    RunsAdminTool,
+    /// The line sets the retention or the cleanup policy of a topic in Terraform.
+    SetsRetention,
+    /// The line changes the working directory of a `docker run` that mounts the data by a relative path.
+    ChangesFolder,
     /// The line runs Compose, or gives it options.
     RunsCompose,
     /// The line names a data directory, or its volume.

@@ -2,13 +2,13 @@
 
 use kraftlint_reading::source::Span;
 
-/// A routine that leaves a node running, with the routines that it calls. Tests and resets are not deploys.
+/// A routine that leaves a node running or deletes its messages, with the routines that it calls.
 #[derive(Debug)]
 pub struct DeployRoutine {
     /// The file of the routine, and its name in that file.
     pub routine: String,
-    /// Whether the name or the commands of the routine suggest that nobody relies on the data, as for a demo or a CI build.
-    pub is_trial: bool,
+    /// Whether the routine must keep the data, unlike a load test or a new script that nothing calls.
+    pub is_deployment: bool,
     /// The commands that start the node, in their order.
     pub starts: Vec<NodeStartCommand>,
     /// The commands that delete data of the node, in their order.
@@ -66,11 +66,28 @@ pub enum RemovedData {
     UnusedVolume {
         /// The name of the volume.
         name: String,
-        /// The command lacks `--all`, so Docker 23, Podman 6 and later releases keep a named volume.
+        /// Docker 23, Podman 6 and later releases keep a named volume, as with `system prune --volumes`.
         is_kept_by_new_engines: bool,
     },
     /// `rm -r`, with the data directory as Kafka sees it.
     Directory(String),
+    /// `kubectl delete`, for the node's claims or their namespace.
+    Claims,
     /// `kafka-topics --delete`, with the name of the topic.
     Topic(String),
+    /// `kafka-delete-records`.
+    Records,
+    /// `kafka-configs --alter`, which only deletes messages if the topic kept more before.
+    Retention(RetentionSetting),
+}
+
+/// A retention limit or a cleanup policy that a command sets.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RetentionSetting {
+    /// The name of the topic, or `None` for the default of the brokers.
+    pub topic: Option<String>,
+    /// The key as a topic has it, such as `retention.ms`.
+    pub key: String,
+    /// `None` if the command deletes the setting.
+    pub value: Option<String>,
 }

@@ -49,6 +49,8 @@ pub fn is_clearly_production(name: &str) -> bool {
 /// Returns `true` for a word such as the `non` of `non-prod` or the `examples` of `examples/prod`.
 fn contradicts_production(word: &str) -> bool {
     matches!(word, "non" | "not" | "pre" | "like" | "ready" | "grade" | "demo" | "sample" | "minikube")
+        || matches!(word, "sim" | "emulation" | "fake" | "mock")
+        || word.starts_with("simulat")
         || (is_stage(word) && !is_production_stage(word))
         || is_for_examples(word)
         || is_for_tests(word)

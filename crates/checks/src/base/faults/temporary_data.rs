@@ -1,8 +1,10 @@
-//! Chooses the severity of findings about data on storage that is not persistent (KL303 and KL611).
+//! Decides how much a cluster's data matters, for the findings about storage that is not persistent.
 //!
-//! Such storage is fine for a local trial and dangerous in production, so the severity depends on the
-//! [`ClusterPurpose`].
+//! Such storage is fine for a local trial and dangerous in production. [`ClusterPurpose`] chooses the severity of
+//! KL303 and KL611, and [`data_matters`] decides whether a change may erase the data (KL974).
 
+use crate::base::changes::view::OneChange;
+use crate::base::context::problem_counts::ProblemCounts;
 use crate::base::platform::operators;
 use crate::base::prelude::*;
 use kraftlint_reading::by_name::is_clearly_production;
@@ -36,8 +38,7 @@ impl ClusterPurpose {
         if !cx.model.spans_machines(cluster) {
             return ClusterPurpose::Trial;
         }
-        let is_development = cx.nodes(cluster).any(|node| cx.settings_of(node).development);
-        if !is_development && is_named_production(cx, cluster) {
+        if !is_development(cx, cluster) && is_named_production(cx, cluster) {
             return ClusterPurpose::NamedProduction;
         }
         ClusterPurpose::SeveralMachines
@@ -68,6 +69,25 @@ impl ClusterPurpose {
         finding.options.push(ProgramOption::Deployment);
         finding.severity(severity).advise(reason)
     }
+}
+
+/// Returns `false` for a cluster that is made to be thrown away, so that a change may erase its data.
+pub(crate) fn data_matters(cx: &OneChange<'_>) -> bool {
+    let before = &cx.before.model;
+    cx.is_production(cx.cluster)
+        || is_named_production(cx, cx.cluster)
+        || cx.old_nodes().any(|old| has_volume(before, &cx.before.problem_counts, old))
+        || cx.new_nodes().any(|new| has_volume(cx.model, cx.health, new))
+        || (before.spans_machines(cx.old_cluster) && !is_development(cx, cx.cluster))
+}
+
+/// Returns `true` if the node has a data volume, even one that misses its log directories (KL304).
+fn has_volume(model: &Model, problem_counts: &ProblemCounts, node: &Node) -> bool {
+    model.keeps_data(node) || problem_counts.has_error_or_warning(node.node_ref, &[Code::KL304])
+}
+
+fn is_development<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
+    cx.nodes(cluster).any(|node| cx.settings_of(node).development)
 }
 
 /// Returns `true` if the name of `cluster`, the name of the project's root folder, or the names around each node

@@ -97,8 +97,8 @@ fn is_deleted_with_container(model: &Model, node: &Node, dir: &DataDir<'_>) -> b
         DirectoryBacking::Container => {
             loses_anonymous_volumes || (node.is_image_known && node.image.facts.is_kafka())
         }
-        DirectoryBacking::Named | DirectoryBacking::Other => {
-            dir.mount.is_some_and(|mount| mount.kind == MountKind::Tmpfs)
-        }
+        // A named volume is only temporary if its device is `tmpfs`.
+        DirectoryBacking::Named => true,
+        DirectoryBacking::Other => dir.mount.is_some_and(|mount| mount.kind == MountKind::Tmpfs),
     }
 }

@@ -73,6 +73,6 @@ pub(crate) const CHECKS: &[Check] = &[
     change(restart_stops_topics::check, &[KL973]),
     change(erases_data::restart::check, &[KL974]),
     change(erases_data::command::check, &[KL974]),
-    change(erases_data::deploy::check, &[KL974]),
+    change(erases_data::deploy::check, &[KL962, KL974]),
     change(fault_repaired::check, &[KL975]),
 ];

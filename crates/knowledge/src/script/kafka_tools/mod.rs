@@ -2,15 +2,17 @@
 //!
 //! [`find_tool`] locates any tool among the words of a command.
 
+mod admin;
 mod arguments;
 mod server;
 mod storage;
 mod topics;
 
+pub use admin::{changes_cluster, may_change_cluster};
 pub use server::{ServerStart, server_start};
 pub(super) use storage::parse_format_call;
 pub use storage::{FormatCall, FormatClusterId};
-pub use topics::{CreateTopic, DeleteTopic, create_topic, delete_topic, produced_topic};
+pub use topics::{CreateTopic, DeletingCall, RETENTION_KEYS, create_topic, deleting_calls, produced_topic};
 
 use super::wrapper::program;
 use super::{Command, ShellWord};

@@ -1,4 +1,4 @@
-//! Calls that create or delete a topic, or produce to one.
+//! Calls that create a topic, produce to one, or delete its messages.
 
 use super::arguments::{OptionSpec, ToolArgument, has_unknown_option, parse_arguments, split_key_value};
 use super::{find_any_tool, find_tool};
@@ -29,16 +29,19 @@ pub struct CreateTopic {
     pub span: Span,
 }
 
-/// A call of `kafka-topics --delete`.
+/// A way in which a call deletes messages, or may make Kafka delete them.
 #[derive(Debug, Clone)]
-pub struct DeleteTopic {
-    /// `--topic`.
-    pub name: Text,
-    /// `--bootstrap-server`.
-    pub bootstrap: Text,
-    /// The word `--delete`.
-    pub option: ShellWord,
+pub enum DeletingCall<'c> {
+    /// `kafka-topics --delete`, with the word `--delete`.
+    Topic { name: Text, option: &'c ShellWord },
+    /// `kafka-delete-records`, with the word that names the tool.
+    Records(&'c ShellWord),
+    /// One of the [`RETENTION_KEYS`] in `kafka-configs --alter`. It has no `topic` for brokers, and no `value` if it is deleted.
+    Retention { topic: Option<Slice<'c>>, key: &'static str, value: Option<Slice<'c>>, entry: Span },
 }
+
+/// The settings that decide which messages a topic keeps. A broker has them with the prefix `log.`.
+pub const RETENTION_KEYS: [&str; 3] = ["cleanup.policy", "retention.bytes", "retention.ms"];
 
 const TOPICS_OPTIONS: &[OptionSpec] = &[
     OptionSpec::flag("alter"),
@@ -97,13 +100,62 @@ pub fn create_topic(command: &Command) -> Option<CreateTopic> {
     Some(topic)
 }
 
-/// Parses `command` if it is a call of `kafka-topics --delete`.
-pub fn delete_topic(command: &Command) -> Option<DeleteTopic> {
+/// Returns the ways in which `command` may delete messages.
+pub fn deleting_calls(command: &Command) -> Vec<DeletingCall<'_>> {
+    if let Some((tool, _)) = find_tool(command, "kafka-delete-records") {
+        return vec![DeletingCall::Records(tool)];
+    }
+    if find_tool(command, "kafka-configs").is_some() && command.has_word("--alter") {
+        return retention_settings(command);
+    }
+    Vec::from_iter(topic_deletion(command))
+}
+
+fn topic_deletion(command: &Command) -> Option<DeletingCall<'_>> {
     let (_, rest) = find_tool(command, "kafka-topics")?;
-    let option = rest.iter().find(|word| word.text.as_str() == "--delete")?.clone();
-    let arguments = parse_arguments(rest, TOPICS_OPTIONS);
-    let value = |name| arguments.iter().find(|argument| argument.name == Some(name))?.value.clone();
-    Some(DeleteTopic { name: value("topic")?, bootstrap: value("bootstrap-server")?, option })
+    let option = rest.iter().find(|word| word.text.as_str() == "--delete")?;
+    let topic =
+        parse_arguments(rest, TOPICS_OPTIONS).into_iter().find(|argument| argument.name == Some("topic"))?;
+    Some(DeletingCall::Topic { name: topic.value?, option })
+}
+
+/// Returns the retention settings that a call of `kafka-configs --alter` adds or deletes.
+fn retention_settings(command: &Command) -> Vec<DeletingCall<'_>> {
+    let topic = match command.value("--entity-type").map(Slice::as_str) {
+        Some("topics") => command.value("--entity-name"),
+        _ => command.value("--topic"),
+    };
+    let prefix = if topic.is_some() { "" } else { "log." };
+
+    let mut settings = Vec::new();
+    for list in ["--add-config", "--delete-config"].into_iter().filter_map(|option| command.value(option)) {
+        for entry in list_entries(list) {
+            let (name, value) =
+                entry.split_once(b'=').map_or((entry, None), |(name, value)| (name, Some(value.trim())));
+            let name = name.trim().as_str().strip_prefix(prefix);
+            if let Some(key) = RETENTION_KEYS.into_iter().find(|key| name == Some(key)) {
+                settings.push(DeletingCall::Retention { topic, key, value, entry: entry.span() });
+            }
+        }
+    }
+    settings
+}
+
+/// Splits `a=1,b=[x,y]` at the commas outside brackets.
+fn list_entries(list: Slice<'_>) -> Vec<Slice<'_>> {
+    let (mut entries, mut start, mut is_in_brackets) = (Vec::new(), 0, false);
+    for (offset, character) in list.as_str().char_indices() {
+        match character {
+            '[' | ']' => is_in_brackets = character == '[',
+            ',' if !is_in_brackets => {
+                entries.push(list.range(start..offset));
+                start = offset + 1;
+            }
+            _ => {}
+        }
+    }
+    entries.push(list.range(start..list.as_str().len()));
+    entries
 }
 
 /// Returns the topic that `command` writes to, if it is one of Kafka's producers or `kcat -P`.

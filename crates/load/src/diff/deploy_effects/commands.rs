@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::data_dirs::{
-    VisibleDataDir, first_erasure, path_in_init_container, path_in_other_service, visible_dirs,
-    visible_in_kafka_container, visible_on_host,
+    VisibleDataDir, created_files, first_erasure, one_time_erasure, path_in_init_container,
+    path_in_other_service, visible_dirs, visible_in_kafka_container, visible_on_host,
 };
 use super::pod_commands::PodWorkloads;
 use super::unknown_commands::{runs_opaque_program, unknown_command_digests};
@@ -155,9 +155,12 @@ impl NodeCommandReader<'_> {
         let words = Vec::from_iter(script.own_words().map(Text::as_str));
         self.effects.commands_digest = digest((self.effects.commands_digest, words));
 
-        if self.effects.erasure.is_none() {
-            self.effects.erasure = first_erasure(&script.commands, dirs);
-        }
+        // A command that deletes the data each time hides one that only does so once.
+        let earlier = self.effects.erasure.take();
+        let erasures =
+            [earlier, first_erasure(&script.commands, dirs), one_time_erasure(&script.commands, dirs)];
+        self.effects.erasure = erasures.into_iter().flatten().min_by_key(|erasure| erasure.marker.is_some());
+        self.effects.created_files.extend(created_files(&script.commands).map(str::to_owned));
         unknown_command_digests(&self.reader.sources, script, &effective_code, dirs)
     }
 }

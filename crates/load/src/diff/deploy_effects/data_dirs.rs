@@ -79,18 +79,49 @@ fn is_same_source(left: &MountSource, right: &MountSource) -> bool {
 
 /// Returns the erasure by the first of the `commands` that certainly deletes one of the `dirs`.
 pub(super) fn first_erasure(commands: &[Command], dirs: &[VisibleDataDir<'_>]) -> Option<DataErasure> {
+    commands.iter().filter(|command| !command.is_conditional).find_map(|command| erasure_by(command, dirs))
+}
+
+/// Returns the erasure by a command that only runs until the script has created a marker, as in
+/// `if [ ! -e .done ]; then rm -r /data; touch .done; fi`.
+pub(super) fn one_time_erasure(commands: &[Command], dirs: &[VisibleDataDir<'_>]) -> Option<DataErasure> {
+    let created: HashSet<&str> = created_files(commands).collect();
+    let mut marker = None;
     for command in commands {
-        // A command with hosts runs elsewhere, as with `ssh backup rm -r /data`.
-        if command.is_conditional || !command.hosts.is_empty() {
-            continue;
-        }
-        for folder in &harm::removed_folders(command) {
-            if let Some(erasure) = erasure_by_removal(folder.as_str(), command.span, dirs) {
-                return Some(erasure);
-            }
+        if script::is_test_command(command) || !command.is_conditional {
+            marker = tested_file(command).filter(|file| created.contains(file) && *file != "meta.properties");
+        } else if let Some(marker) = marker
+            && script::branches_of(command).len() <= 1
+            && let Some(erasure) = erasure_by(command, dirs)
+        {
+            return Some(DataErasure { marker: Some(marker.to_owned()), ..erasure });
         }
     }
     None
+}
+
+/// Returns the names of the files that the `commands` create with `touch` or a redirection.
+pub(super) fn created_files(commands: &[Command]) -> impl Iterator<Item = &str> {
+    let touched = commands.iter().filter(|command| command.program() == "touch").flat_map(Command::texts);
+    let written = commands.iter().flat_map(|command| &command.writes).map(Text::as_str);
+    touched.chain(written).map(path::file_name)
+}
+
+/// Returns the name of the file in a test such as `[ ! -e /data/.done ]`, unless the test is in a branch.
+fn tested_file(command: &Command) -> Option<&str> {
+    let words = Vec::from_iter(command.texts().filter(|word| !matches!(*word, "!" | "]" | "]]")));
+    let ["[" | "[[" | "test", "-e" | "-f", file] = words.as_slice() else { return None };
+    script::branches_of(command).is_empty().then(|| path::file_name(file))
+}
+
+fn erasure_by(command: &Command, dirs: &[VisibleDataDir<'_>]) -> Option<DataErasure> {
+    // A command with hosts runs elsewhere, as with `ssh backup rm -r /data`.
+    if !command.hosts.is_empty() {
+        return None;
+    }
+    harm::removed_folders(command)
+        .iter()
+        .find_map(|folder| erasure_by_removal(folder.as_str(), command.span, dirs))
 }
 
 /// Returns an erasure at `place` if removing `folder`, as in `/data` or `/data/*`, deletes one of the `dirs`.
@@ -104,5 +135,5 @@ pub(super) fn erasure_by_removal(
         return None;
     }
     let dir = dirs.iter().find(|dir| is_at_or_below(&dir.path, folder))?;
-    Some(DataErasure { place, dir: dir.kafka_path.to_owned() })
+    Some(DataErasure { place, dir: dir.kafka_path.to_owned(), marker: None })
 }

@@ -1,6 +1,6 @@
 //! Works out the conditions under which a command runs: shell branches, pipeline conditions and make conditionals.
 
-use super::guards::is_guarded_only_by_existence;
+use super::guards::{decides_by_itself, is_guarded_only_by_existence};
 use super::nodes::NodeIndex;
 use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
@@ -14,10 +14,12 @@ const NORMALLY_TRUE_CONDITIONS: [&str; 3] = ["!cancelled()", "always()", "succes
 pub(super) struct BranchFinder {
     /// The branches that are taken whenever a cluster exists, as in `if [ -d data ]`. They do not count as conditions.
     always_taken: HashSet<u64>,
+    /// The branches that are taken without anybody asking for them, as in `if ! git diff --quiet`.
+    automatic: HashSet<u64>,
 }
 
 impl BranchFinder {
-    /// Finds the branches among the `commands` of a session that are always taken.
+    /// Finds the branches among the `commands` of a session that are always taken, or taken automatically.
     ///
     /// Each command comes with a digest that identifies its script.
     pub(super) fn new<'c>(
@@ -25,7 +27,7 @@ impl BranchFinder {
         nodes: &NodeIndex<'_>,
         commands: impl Iterator<Item = (u64, &'c Command)>,
     ) -> BranchFinder {
-        let mut always_taken = HashSet::default();
+        let (mut always_taken, mut automatic) = (HashSet::default(), HashSet::default());
         let mut previous_command = None;
         for (script_digest, command) in commands {
             let branches = script::branches_of(command);
@@ -37,18 +39,38 @@ impl BranchFinder {
                 always_taken.insert(digest((script_digest, opened_branch.number)));
             }
 
+            if let Some(previous) = previous_command
+                && let Some(branch) = branches.last().filter(|branch| branch.name.is_none())
+            {
+                let previous_branches = script::branches_of(previous);
+                let is_automatic = match previous_branches.get(branches.len() - 1) {
+                    // An `else` is like its `then`.
+                    Some(sibling) => automatic.contains(&digest((script_digest, sibling.number))),
+                    None => decides_by_itself(sources, previous),
+                };
+                if is_automatic {
+                    automatic.insert(digest((script_digest, branch.number)));
+                }
+            }
+
             // A branch that exits remains a condition, because the commands after it do not run together with it.
             if matches!(command.program(), "exit" | "return")
                 && let Some(exited_branch) = branches.last()
             {
                 always_taken.remove(&digest((script_digest, exited_branch.number)));
+                automatic.remove(&digest((script_digest, exited_branch.number)));
             }
 
             if !command.only_starts_commands {
                 previous_command = Some(command);
             }
         }
-        BranchFinder { always_taken }
+        BranchFinder { always_taken, automatic }
+    }
+
+    /// Returns the number of `branches` up to the last one that is not automatic.
+    pub(super) fn requested_depth(&self, branches: &[u64]) -> usize {
+        branches.iter().rposition(|branch| !self.automatic.contains(branch)).map_or(0, |index| index + 1)
     }
 
     /// Returns the [branches](super::step::DeployStep::branches) around a command.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::job_order::{self, JobCall};
 use super::step::{CallKind, RoutineCall, RoutineRef};
-use super::{jenkinsfile, task_files};
+use super::{jenkinsfile, playbooks, task_files};
 use crate::platform::launch::enclosing_file;
 use crate::shared::files::reader::contains_any_word;
 use crate::shared::prelude::*;
@@ -63,6 +63,13 @@ impl RoutineCatalog {
         let deployment_files = model.non_kubernetes_files();
 
         for (candidate, file) in candidates {
+            if candidate.role == Role::Yaml
+                && let Some(playbook) = playbooks::read(reader, *file)
+            {
+                self.add_file(&reader.sources, vec![playbook], EnclosingFile::Script);
+                continue;
+            }
+
             let is_command_file = by_name::has_commands(&candidate.path);
             let is_pipeline =
                 || !deployment_files.contains(file) && reader.mentions(*file, &["script:", "steps:"]);
@@ -93,7 +100,7 @@ impl RoutineCatalog {
         }
 
         let enclosing_file = Rc::new(enclosing_file);
-        for routine in routines.into_iter().filter(|routine| routine.purpose != RoutinePurpose::Test) {
+        for routine in routines.into_iter().filter(|routine| may_reach_cluster(sources, routine)) {
             let routine_ref = RoutineRef(self.entries.len());
             if let Some(unit) = path::file_name(file_path).strip_suffix(".service") {
                 self.units.entry(unit.to_owned()).or_default().push(routine_ref);
@@ -180,6 +187,15 @@ impl RoutineCatalog {
             .filter_map(|name| self.find(routine.file, name))
             .collect()
     }
+}
+
+/// Returns `false` for a test. A job that is only taken for one because of its hosted runner may still connect to the brokers.
+fn may_reach_cluster(sources: &Sources, routine: &Routine) -> bool {
+    let is_test_name = |name: &str| RoutinePurpose::from_name(name) == Some(RoutinePurpose::Test);
+    routine.purpose != RoutinePurpose::Test
+        || (!is_test_name(&routine.name)
+            && !is_test_name(path::file_name(sources.name(routine.file)))
+            && sources.text(routine.place).contains("--bootstrap-server"))
 }
 
 /// Returns `true` for a Jenkinsfile, a justfile or a `package.json`, whose routines no earlier phase reads.

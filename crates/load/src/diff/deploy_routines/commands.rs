@@ -9,12 +9,13 @@ use super::catalog::ImplicitCall;
 use super::context::DeployContext;
 use super::effects::{EffectReader, EnteredContainer};
 use super::expand::expand_routine;
+use super::questions::PendingQuestion;
 use super::step::{ComposeTarget, DeployStep, RoutineCall, RoutineRef, StepEffect};
 use crate::shared::compose::compose_calls::ComposeCallFinder;
 use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::{self, ResolvedCommand};
-use crate::shared::shell::routines::ShellSession;
+use crate::shared::shell::routines::{RoutinePurpose, ShellSession};
 use by_name::CommandRunner;
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::text::HOLE;
@@ -41,6 +42,7 @@ pub(super) fn read_steps(cx: &DeployContext<'_>, call: &RoutineCall) -> Vec<Depl
         routine_span: routine.place,
         pending_calls: cx.catalog.implicit_calls(cx.reader, &routine).into_iter().peekable(),
         entered_container: None,
+        question: PendingQuestion::default(),
         steps: Vec::new(),
     };
 
@@ -49,6 +51,12 @@ pub(super) fn read_steps(cx: &DeployContext<'_>, call: &RoutineCall) -> Vec<Depl
     }
     while let Some(call) = reader.pending_calls.next() {
         reader.add_implicit_call(call);
+    }
+    // The containers of a hosted runner end with its job.
+    if routine.purpose == RoutinePurpose::Test {
+        reader.steps.retain(|step| {
+            step.effect.is_remote_deletion() || matches!(*step.effect, StepEffect::CreateTopic(_))
+        });
     }
     reader.steps
 }
@@ -85,6 +93,7 @@ struct StepReader<'r, 'c> {
     pending_calls: Peekable<vec::IntoIter<ImplicitCall>>,
     /// The container in which the current command runs, if any.
     entered_container: Option<EnteredContainer>,
+    question: PendingQuestion,
     steps: Vec<DeployStep>,
 }
 
@@ -104,7 +113,14 @@ impl StepReader<'_, '_> {
             self.add_implicit_calls_before(resolved.command);
 
             let branches = branch_finder.branches_around(shell, script_digest, resolved.command);
-            self.add_command(shell, &resolved, &branches, &earlier_commands);
+            self.question.advance_to(&cx.reader.sources, resolved.command, &branches);
+            self.add_command(
+                shell,
+                &resolved,
+                &branches,
+                branch_finder.requested_depth(&branches),
+                &earlier_commands,
+            );
             if !resolved.command.only_starts_commands {
                 earlier_commands.push(resolved.command);
             }
@@ -126,8 +142,11 @@ impl StepReader<'_, '_> {
             routine: self.routine,
             hosts: Vec::new(),
             branches: Vec::new(),
+            requested_depth: 0,
             is_conditional: false,
             is_deletion_expected: false,
+            is_confirmed: false,
+            has_input: false,
             target: ComposeTarget::default(),
             reset_call: None,
         });
@@ -139,6 +158,7 @@ impl StepReader<'_, '_> {
         shell: &ShellSession,
         resolved: &ResolvedCommand<'_>,
         branches: &[u64],
+        requested_depth: usize,
         earlier_commands: &[&Command],
     ) {
         let command = resolved.command;
@@ -172,8 +192,11 @@ impl StepReader<'_, '_> {
                 routine: self.routine,
                 hosts,
                 branches: branches.to_vec(),
+                requested_depth,
                 is_conditional: resolved.is_conditional,
                 is_deletion_expected,
+                is_confirmed: self.question.guards(branches),
+                has_input: command.input.is_some(),
                 target: target.clone(),
                 reset_call: None,
             });

@@ -1,8 +1,8 @@
 //! Summarises the steps of a routine as a deploy of one node: where it starts the node, and which of its data it deletes.
 
+use super::deployments;
 use super::node_steps::{NodeSteps, StartStep};
 use super::removals::{MatchedRemoval, RemovalFinder};
-use super::trials;
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::{Routine, RoutinePurpose};
 use kraftlint_model::scripts::deploy_routines::{DataRemoval, DeployRoutine, NodeStartCommand, RemovedData};
@@ -10,24 +10,27 @@ use kraftlint_model::scripts::deploy_routines::{DataRemoval, DeployRoutine, Node
 /// The budget that comparing two commands costs.
 const COST_PER_COMPARISON: usize = 20;
 
-/// Returns `routine` as a deploy of the node, or `None` if it does not leave the node running or the budget runs out.
+/// Returns `routine` as a deploy of the node, or `None` if it removes the node again or the budget runs out.
 ///
-/// A routine that starts no node is only a deploy if it is named like one.
+/// A routine that deletes messages needs no start.
 pub(super) fn summarise_deploy(node_steps: &NodeSteps<'_>, routine: &Routine) -> Option<DeployRoutine> {
     let starts = node_steps.starts();
-    // Deleting a topic needs no restart, so a name such as `deploy-topics.sh` is enough.
-    let is_deploy_by_name = starts.is_empty() && routine.purpose == RoutinePurpose::Deploy;
-    if !is_deploy_by_name && starts.iter().all(|start| node_steps.is_torn_down_after(start)) {
+    if !starts.is_empty() && starts.iter().all(|start| node_steps.is_torn_down_after(start)) {
         return None;
     }
 
-    let removals = data_removals(node_steps, routine, &starts)?;
-    let is_trial = is_trial(node_steps, routine, &starts);
+    let is_deployment = deployments::is_deployment(node_steps, routine, &starts);
+    let removals = data_removals(node_steps, routine, &starts, is_deployment)?;
     let starts = starts
         .iter()
         .map(|start| NodeStartCommand { place: start.step.place, project: start.effect.project.clone() })
         .collect();
-    Some(DeployRoutine { routine: routine.key(&node_steps.cx.reader.sources), is_trial, starts, removals })
+    Some(DeployRoutine {
+        routine: routine.key(&node_steps.cx.reader.sources),
+        is_deployment,
+        starts,
+        removals,
+    })
 }
 
 /// Returns the commands that delete data of the node, or `None` if the budget runs out.
@@ -35,20 +38,24 @@ fn data_removals(
     node_steps: &NodeSteps<'_>,
     routine: &Routine,
     starts: &[StartStep<'_>],
+    is_deployment: bool,
 ) -> Option<Vec<DataRemoval>> {
     let cx = node_steps.cx;
     let sources = &cx.reader.sources;
     let data_dirs = cx.model.data_dirs(node_steps.node);
 
     let mut removals = Vec::new();
-    for (step_index, step) in
-        node_steps.steps.iter().enumerate().filter(|(_, step)| step.effect.deletes_data())
+    for (step_index, step) in node_steps
+        .steps
+        .iter()
+        .enumerate()
+        .filter(|(_, step)| step.effect.deletes_data() && !step.is_confirmed)
     {
         // Each deletion is compared with each start here, and later with each deletion of the other revision.
         if !cx.budget.spend_steps((starts.len() + removals.len()) * COST_PER_COMPARISON) {
             return None;
         }
-        let finder = RemovalFinder { node_steps, step, step_index };
+        let finder = RemovalFinder { node_steps, step, step_index, is_deployment };
         let Some(MatchedRemoval { data, start_index }) = finder.find(starts, &data_dirs) else { continue };
 
         // Among the commands that may be meant for other containers, only `down -v` is reported.
@@ -70,20 +77,6 @@ fn data_removals(
         });
     }
     Some(removals)
-}
-
-/// Returns `true` if the routine's name or commands suggest that nobody relies on the node's data, as for a demo or a CI build.
-fn is_trial(node_steps: &NodeSteps<'_>, routine: &Routine, starts: &[StartStep<'_>]) -> bool {
-    if routine.purpose == RoutinePurpose::Deploy {
-        return false;
-    }
-
-    let reader = node_steps.cx.reader;
-    let starts_locally = starts.iter().all(|start| start.step.hosts.is_empty());
-    trials::has_trial_name(reader, routine)
-        || starts.iter().all(|start| start.step.target.is_for_development)
-        || (starts_locally && trials::has_temporary_runner(reader, routine))
-        || node_steps.may_end_stopped()
 }
 
 /// Shortens `place` to its first line. The call of a prerequisite spans the whole make target, but only the first line names it.

@@ -38,7 +38,7 @@ pub(super) fn engine_effects(
         "rm" => vec![StepEffect::RemoveStopped(named_nodes())],
         "prune" | "system prune" => system_prune_effects(cx, command, arguments),
         "stack down" | "stack rm" => vec![StepEffect::Remove(nodes_in_stacks(cx, file, arguments))],
-        "volume prune" => Vec::from_iter(volume_prune_effect(arguments)),
+        "volume prune" => Vec::from_iter(volume_prune_effect(command, arguments)),
         "volume remove" | "volume rm" => match listing {
             Some(listing) if listing.call.verb == "volume ls" => {
                 Vec::from_iter(listing.into_volume_removal())
@@ -72,8 +72,12 @@ fn system_prune_effects(
     effects
 }
 
-fn volume_prune_effect(arguments: DockerArguments<'_>) -> Option<StepEffect> {
+/// Returns the effect of `volume prune`. Without `--all`, Docker has kept named volumes since release 23.
+fn volume_prune_effect(command: &Command, arguments: DockerArguments<'_>) -> Option<StepEffect> {
     let is_kept_by_new_engines = arguments.find_flag("all", 'a').is_none();
+    if is_kept_by_new_engines && !command.has_word_with("podman") {
+        return None;
+    }
     let selected = arguments.selected_volumes()?;
     Some(StepEffect::RemoveUnusedVolumes(UnusedVolumes { is_kept_by_new_engines, ..selected }))
 }

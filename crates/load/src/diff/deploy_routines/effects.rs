@@ -3,9 +3,8 @@
 use super::context::DeployContext;
 use super::folders::{CommandContainer, RemovedFolder};
 use super::host_path::HostPath;
-use super::step::{ComposeTarget, LocatedEffect, RoutineCall, StartEffect, StepEffect, span_to_report};
-use super::variables::partly_known;
-use super::{calls, compose, docker, topics};
+use super::step::{ComposeTarget, LocatedEffect, RoutineCall, StartEffect, StepEffect};
+use super::{calls, claims, compose, docker, topics};
 use crate::platform::kubernetes::commands::DeployToolCall;
 use crate::shared::compose::compose_calls::{ComposeCallFinder, RoutineAction};
 use crate::shared::prelude::*;
@@ -88,7 +87,7 @@ impl EffectReader<'_, '_> {
         outcome
     }
 
-    /// Adds the effects of task runners, `trap`, Docker, systemd, Kafka's tools and `rm -r`.
+    /// Adds the effects of task runners, `trap`, Docker, systemd, kubectl, Kafka's tools and `rm -r`.
     fn add_program_effects(
         &self,
         shell: &ShellSession,
@@ -108,7 +107,8 @@ impl EffectReader<'_, '_> {
 
         effects.extend(docker::engine_effects(cx, command, earlier_commands));
         effects.extend(self.unit_effects(resolved).into_iter().map(|effect| (effect, command.span)));
-        effects.extend(self.topic_effect(command, None));
+        effects.extend(claims::removal_effect(cx, command));
+        effects.extend(self.topic_effects(command, None));
 
         for folder in harm::removed_folders(command) {
             let paths = self.working_directory(resolved).resolve(&cx.reader.sources, folder.slice());
@@ -122,7 +122,7 @@ impl EffectReader<'_, '_> {
         resolved: &ResolvedCommand<'_>,
         container: &CommandContainer,
     ) -> Vec<LocatedEffect> {
-        let mut effects = Vec::from_iter(self.topic_effect(resolved.command, Some(container)));
+        let mut effects = self.topic_effects(resolved.command, Some(container));
         for folder in harm::removed_folders(resolved.command) {
             let path = resolve_shell_path(&resolved.folder.path, folder.as_str());
             let removed = RemovedFolder::from_container_path(&self.cx.reader.sources, &path, container);
@@ -179,7 +179,9 @@ impl EffectReader<'_, '_> {
 
         let call = DeployToolCall::parse(command, &["helm", "kubectl", "oc"])?;
         let replaces_pods = matches!(call.verb, "apply" | "install" | "replace" | "upgrade")
-            || (call.verb == "rollout" && command.has_word("restart"));
+            || (call.verb == "rollout" && command.has_word("restart"))
+            || (call.verb == "scale"
+                && command.value("--replicas").is_some_and(|count| count.as_str() != "0"));
         if !replaces_pods {
             return None;
         }
@@ -216,18 +218,12 @@ impl EffectReader<'_, '_> {
         effects
     }
 
-    /// Returns the effect of a command that creates or deletes a topic. `container` is `None` for a command on a host.
-    fn topic_effect(&self, command: &Command, container: Option<&CommandContainer>) -> Option<LocatedEffect> {
-        let sources = &self.cx.reader.sources;
-        if let Some(creation) = topics::creation_effect(sources, command) {
-            return Some((creation, command.span));
-        }
-
-        let deletion = script::delete_topic(command)?;
+    /// Returns the effects of a command on topics. `container` is `None` for a command on a host.
+    fn topic_effects(&self, command: &Command, container: Option<&CommandContainer>) -> Vec<LocatedEffect> {
         let container_nodes = container.map(|container| &container.nodes);
-        let nodes = self.cx.nodes.at_address(self.file, &deletion.bootstrap, container_nodes);
-        let place = span_to_report(sources, &deletion.option);
-        Some((StepEffect::DeleteTopic(partly_known(sources, deletion.name.slice()), nodes), place))
+        topics::effects(&self.cx.reader.sources, command, |servers| {
+            self.cx.nodes.at_address(self.file, servers, container_nodes)
+        })
     }
 
     /// Returns `true` if a `trap` runs a command with `down`, directly or in the function that it names.

@@ -1,4 +1,5 @@
-//! Recognises the shell tests that succeed whenever a cluster exists, such as `[ -d data ]` and `docker ps | grep -q kafka`.
+//! Recognises the shell tests that nobody has to ask for. Some succeed whenever a cluster exists, such as `[ -d data ]` and
+//! `docker ps | grep -q kafka`, and others now and then, such as `git diff --quiet`.
 
 use super::nodes::NodeIndex;
 use super::variables::partly_known;
@@ -8,6 +9,39 @@ use crate::shared::shell::routines::name_has_any_word;
 /// Texts which show that a test looks for failed or missing containers, as in `docker ps | grep -v kafka`.
 const FAILED_CONTAINER_MARKERS: [&str; 7] =
     [" -qv", " -v", "dead", "exit", "paused", "restarting", "unhealthy"];
+
+/// The programs whose exit code reports the state of the files, the containers or the services.
+const QUERY_PROGRAMS: [&str; 11] = [
+    "cmp",
+    "curl",
+    "diff",
+    "docker",
+    "docker-compose",
+    "git",
+    "grep",
+    "kubectl",
+    "nc",
+    "podman",
+    "systemctl",
+];
+
+/// Returns `true` if `test` only depends on what a program finds, and on no option or variable.
+pub(super) fn decides_by_itself(sources: &Sources, test: &Command) -> bool {
+    let Some(last_word) = test.words.last() else { return false };
+    let line = line_up_to(sources, last_word.span);
+    // `$(git status)` is a command, but `$(RESET)` is a variable of make.
+    let is_command =
+        |rest: &str| rest.strip_prefix('(').is_some_and(|name| name.starts_with(char::is_lowercase));
+    let has_variable = line.contains("{{") || !line.split('$').skip(1).all(is_command);
+
+    let runs_query =
+        QUERY_PROGRAMS.contains(&test.program()) || (script::is_test_command(test) && line.contains("$("));
+    // A directory without `meta.properties` has no data to lose.
+    runs_query
+        && !has_variable
+        && !line.contains("meta.properties")
+        && matches!(test.input, None | Some(script::CommandInput::Pipe))
+}
 
 /// Returns `true` if `test` is the only condition of `command`, and only checks that its operand exists or that containers run.
 pub(super) fn is_guarded_only_by_existence(

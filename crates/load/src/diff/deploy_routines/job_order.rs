@@ -1,4 +1,4 @@
-//! Reads how a job of a pipeline or a Taskfile runs: after which jobs, with which templates, and on which runner and environment.
+//! Reads how a job of a pipeline or a Taskfile runs: after which jobs, with which templates, and on which runner.
 
 use super::step::CallKind;
 use crate::shared::prelude::*;
@@ -55,14 +55,12 @@ pub(super) fn earlier_jobs<'t>(tree: &'t YamlTree, routine: &Routine) -> Vec<&'t
 }
 
 /// Returns `true` if a job has a Docker engine of its own, so that its containers end with the job.
-pub(super) fn is_on_hosted_runner(tree: &YamlTree, routine: &Routine) -> bool {
-    Job::find(tree, routine).is_some_and(|job| has_disposable_docker(tree, job.node))
-}
-
-/// Returns the `environment` to which a job of GitHub or GitLab deploys.
-pub(super) fn environment<'t>(tree: &'t YamlTree, routine: &Routine) -> Option<&'t str> {
-    let value = Job::find(tree, routine)?.get("environment")?;
-    tree.str(node_at_path(tree, value, &["name"]).unwrap_or(value))
+pub(super) fn is_on_hosted_runner(reader: &Reader<'_>, routine: &Routine) -> bool {
+    if !by_name::is_yaml(reader.sources.name(routine.file)) {
+        return false;
+    }
+    let tree = reader.yaml(routine.file);
+    Job::find(&tree, routine).is_some_and(|job| has_disposable_docker(&tree, job.node))
 }
 
 /// A job of a pipeline, or a task of a Taskfile.

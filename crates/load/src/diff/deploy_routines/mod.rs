@@ -3,7 +3,7 @@
 //! 1. `catalog` lists the routines of all scripts, units, task runners and pipelines.
 //! 2. `commands` reduces each routine to the steps that start, stop or delete something.
 //! 3. `sequence` inserts the steps of the routines that it calls.
-//! 4. `deploys` and `removals` decide which of these steps delete the data of a node that is then started.
+//! 4. `deploys` and `removals` decide which of these steps delete the data of a node, and `deployments` whether that matters.
 //!
 //! This phase only runs if two revisions are compared. It only records what it can follow; `node_inputs/unfollowed` asks for a
 //! review of all other edits.
@@ -12,9 +12,11 @@ mod blocks;
 mod branches;
 mod calls;
 mod catalog;
+mod claims;
 mod commands;
 mod compose;
 mod context;
+mod deployments;
 mod deploys;
 mod docker;
 mod docker_arguments;
@@ -27,13 +29,14 @@ mod jenkinsfile;
 mod job_order;
 mod node_steps;
 mod nodes;
+mod playbooks;
+mod questions;
 mod removals;
 mod sequence;
 mod services;
 mod step;
 mod task_files;
 mod topics;
-mod trials;
 mod variables;
 
 use crate::shared::prelude::*;
@@ -48,7 +51,7 @@ use node_steps::NodeSteps;
 use nodes::NodeIndex;
 use sequence::StepSequences;
 
-/// Records in each node the routines that deploy it, and the containers that delete one of its topics.
+/// Records in each node the routines that deploy it, and the containers that delete its messages.
 ///
 /// If the budget runs out, no routines are recorded, and the log notes that the analysis is incomplete.
 ///
@@ -61,7 +64,8 @@ pub(crate) fn add(
 ) {
     let Some(first_node_file) = model.nodes.first().map(|node| node.anchor.file) else { return };
     let catalog = RoutineCatalog::read(reader, model, candidates);
-    let mut deploys = services::deploys_that_delete_topics(&reader.sources, model);
+    model.routines = catalog.routines().map(|(_, routine)| routine.key(&reader.sources)).collect();
+    let mut deploys = services::deploys_that_delete_messages(&reader.sources, model);
 
     let budget = Budget::default();
     let search_result = budget.run_part(|| {

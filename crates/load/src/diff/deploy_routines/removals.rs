@@ -4,19 +4,17 @@
 //! the folders of the host alone.
 
 use super::node_steps::{NodeSteps, StartStep};
-use super::nodes::AffectedNodes;
-use super::step::{DeployStep, StepEffect, UnusedVolumes};
+use super::step::{DeployStep, MessageDeletion, StepEffect, UnusedVolumes};
 use super::topics;
 use crate::shared::prelude::*;
 use kraftlint_model::scripts::deploy_routines::RemovedData;
 use kraftlint_model::storage::disks::{DataDir, Disk};
-use kraftlint_model::storage::partly_known::PartlyKnown;
 use kraftlint_reading::text::HOLE;
 
 /// The data that a step deletes, and the start of the node that the step belongs to.
 pub(super) struct MatchedRemoval {
     pub(super) data: RemovedData,
-    /// The index among the node's starts. `None` if the routine deletes a topic without starting the node.
+    /// The index among the node's starts. `None` if the routine deletes messages without starting the node.
     pub(super) start_index: Option<usize>,
 }
 
@@ -26,13 +24,15 @@ pub(super) struct RemovalFinder<'s> {
     pub(super) step: &'s DeployStep,
     /// The index of `step` in [`NodeSteps::steps`].
     pub(super) step_index: usize,
+    /// Whether the routine is a [deployment](super::deployments::is_deployment).
+    pub(super) is_deployment: bool,
 }
 
 impl RemovalFinder<'_> {
     /// Returns what the step deletes, given the `starts` and the `data_dirs` of the node.
     pub(super) fn find(&self, starts: &[StartStep<'_>], data_dirs: &[DataDir<'_>]) -> Option<MatchedRemoval> {
-        if let StepEffect::DeleteTopic(topic, nodes) = &*self.step.effect {
-            return self.find_topic_removal(topic, nodes, starts);
+        if let StepEffect::DeleteMessages(deletion) = &*self.step.effect {
+            return self.find_message_removal(deletion, starts);
         }
 
         // The starts that certainly apply to the node are tried first.
@@ -43,6 +43,10 @@ impl RemovalFinder<'_> {
             .partition(|(_, start)| self.node_steps.may_target_other_nodes(start.step));
 
         for (start_index, start) in certain_starts.into_iter().chain(uncertain_starts) {
+            if matches!(&*self.step.effect, StepEffect::RemoveClaims(nodes) if self.node_steps.node_is_among(nodes))
+            {
+                return Some(MatchedRemoval { data: RemovedData::Claims, start_index: Some(start_index) });
+            }
             for dir in data_dirs.iter().filter(|dir| dir.is_persistent()) {
                 if let Some(data) = self.removed_data(dir, start) {
                     return Some(MatchedRemoval { data, start_index: Some(start_index) });
@@ -54,37 +58,39 @@ impl RemovalFinder<'_> {
 
     /// Returns `true` if the step runs before `start` as part of a normal deploy.
     ///
-    /// A deletion in a test stage, or in a branch that `start` is not in, does not count: it only runs on request, as for `--reset`.
+    /// A deletion in a test stage does not count, and neither does one in a branch that only runs on request, as for `--reset`.
     /// The exception is a Compose command in the same function, loop or branch as `start`, as in `is_running && docker compose down -v`
     /// followed by `docker compose up`.
     fn runs_before(&self, start: &StartStep<'_>) -> bool {
         if start.index <= self.step_index {
             return false;
         }
-        let is_part_of_deploy = self.step.runs_whenever(start.step) && !self.step.is_deletion_expected;
+        let runs_with_start = self.step.runs_whenever(start.step)
+            || (self.is_deployment && self.step.may_run_unasked_with(start.step));
+        let is_part_of_deploy = runs_with_start && !self.step.is_deletion_expected;
         is_part_of_deploy || self.node_steps.cx.calls_in_blocks.are_in_same_block(self.step, start.step)
     }
 
-    /// Returns the removal of a topic that the step deletes through a connection to `nodes`.
-    fn find_topic_removal(
+    /// Returns the removal of the messages that the step deletes, with or without one of the `starts`.
+    fn find_message_removal(
         &self,
-        topic: &PartlyKnown,
-        nodes: &AffectedNodes,
+        deletion: &MessageDeletion,
         starts: &[StartStep<'_>],
     ) -> Option<MatchedRemoval> {
         let start_index = starts.iter().position(|start| self.deletes_topic_together_with(start));
-        let always_runs_without_start = starts.is_empty() && self.step.branches.is_empty();
-        if start_index.is_none() && !always_runs_without_start {
+        let runs_unasked = self.step.requested_depth == 0
+            && starts.iter().all(|start| self.node_steps.is_same_project(self.step, start));
+        if start_index.is_none() && !runs_unasked {
             return None;
         }
 
-        if !self.node_steps.node_is_among(nodes)
+        if !self.node_steps.node_is_among(&deletion.nodes)
             || self.step.is_deletion_expected
-            || self.is_scratch_topic(topic)
+            || self.is_scratch_topic(deletion)
         {
             return None;
         }
-        Some(MatchedRemoval { data: RemovedData::Topic(topic.text.clone()), start_index })
+        Some(MatchedRemoval { data: deletion.data.clone(), start_index })
     }
 
     /// Returns `true` if the step runs whenever `start` does, either before it or after it in the same branch.
@@ -96,9 +102,9 @@ impl RemovalFinder<'_> {
             && self.node_steps.is_same_project(self.step, start)
     }
 
-    fn is_scratch_topic(&self, topic: &PartlyKnown) -> bool {
+    fn is_scratch_topic(&self, deletion: &MessageDeletion) -> bool {
         let steps = self.node_steps.steps.iter().take_while(|_| self.node_steps.cx.budget.spend_steps(1));
-        topics::is_scratch_topic(topic, steps.map(|step| &*step.effect))
+        topics::is_scratch_topic(deletion, steps.map(|step| &*step.effect))
     }
 
     /// Returns what the step deletes of a data directory that the node would otherwise have at `start`.

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use super::commands::read_steps;
 use super::context::DeployContext;
+use super::job_order;
 use super::step::{CallKind, DeployStep, RoutineCall, RoutineRef, StepEffect};
-use super::trials;
 use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
 use crate::shared::shell::routines::RoutinePurpose;
@@ -45,20 +45,17 @@ impl<'s> StepSequences<'s> {
             return Vec::new();
         }
 
-        // A job that somebody starts by hand to delete a topic is a tool, whichever deploy has run before it.
-        let reader = self.cx.reader;
-        let routine = self.cx.catalog.routine(routine_ref);
-        if !has_start(&own_steps) && routine.is_some_and(|job| trials::is_manual_job(&reader.sources, job)) {
-            return own_steps;
-        }
-
-        let mut sequence = self.steps_of_earlier_jobs(routine_ref);
+        let mut sequence =
+            if has_start(&own_steps) { self.steps_of_earlier_jobs(routine_ref) } else { Vec::new() };
         sequence.extend(own_steps);
 
         // A hosted runner has no lasting data. A job there that is named like a deploy is still checked for `down -v`, and for its
         // commands on other machines.
-        if routine.is_some_and(|job| trials::is_on_hosted_runner(reader, job)) {
-            for step in sequence.iter_mut().filter(|step| step.hosts.is_empty()) {
+        let routine = self.cx.catalog.routine(routine_ref);
+        if routine.is_some_and(|job| job_order::is_on_hosted_runner(self.cx.reader, job)) {
+            for step in
+                sequence.iter_mut().filter(|step| step.hosts.is_empty() && !step.effect.is_remote_deletion())
+            {
                 step.is_deletion_expected |= !matches!(*step.effect, StepEffect::RemoveProjectVolumes(_));
             }
         }
@@ -167,6 +164,12 @@ impl CallFrame {
         if let Some(caller) = &self.caller {
             step.hosts.splice(0..0, caller.hosts.iter().cloned());
             step.branches.splice(0..0, caller.branches.iter().copied());
+            step.requested_depth = match step.requested_depth {
+                0 => caller.requested_depth,
+                depth => caller.branches.len() + depth,
+            };
+            step.is_confirmed = caller.is_confirmed || (step.is_confirmed && !caller.has_input);
+            step.has_input |= caller.has_input;
             step.is_conditional |= caller.is_conditional;
             step.is_deletion_expected |= caller.is_deletion_expected;
             step.target.project_name =

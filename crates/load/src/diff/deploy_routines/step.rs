@@ -6,7 +6,7 @@ use super::folders::RemovedFolder;
 use super::host_path::HostPath;
 use super::nodes::AffectedNodes;
 use crate::shared::prelude::*;
-use kraftlint_model::scripts::deploy_routines::ProjectArgument;
+use kraftlint_model::scripts::deploy_routines::{ProjectArgument, RemovedData};
 use kraftlint_model::storage::partly_known::PartlyKnown;
 
 /// One effect of a command, with where and under which conditions the command runs.
@@ -21,10 +21,16 @@ pub(super) struct DeployStep {
     pub(super) hosts: Vec<String>,
     /// Digests of the [shell branches](script::branches_of) and pipeline conditions around the command, the innermost last.
     pub(super) branches: Vec<u64>,
+    /// The number of `branches` up to the last one that somebody must ask for, as with an option.
+    pub(super) requested_depth: usize,
     /// Whether the command may not run. Unlike `branches`, this includes the case that an earlier command fails.
     pub(super) is_conditional: bool,
     /// Whether a deletion by this step is expected, because the step is in a test stage or only runs on request.
     pub(super) is_deletion_expected: bool,
+    /// Whether the step only runs after a question that names the deletion.
+    pub(super) is_confirmed: bool,
+    /// Whether the command has a standard input, which answers its questions, as in `yes | ./reset.sh`.
+    pub(super) has_input: bool,
     pub(super) target: ComposeTarget,
     /// The outermost call of a routine with a name such as `reset` that leads to this step.
     pub(super) reset_call: Option<Span>,
@@ -34,7 +40,8 @@ impl DeployStep {
     /// Returns the nodes that a routine with this step may deploy.
     pub(super) fn deployed_nodes(&self) -> &[NodeRef] {
         match &*self.effect {
-            StepEffect::Start(StartEffect { nodes, .. }) | StepEffect::DeleteTopic(_, nodes) => nodes,
+            StepEffect::Start(StartEffect { nodes, .. })
+            | StepEffect::DeleteMessages(MessageDeletion { nodes, .. }) => nodes,
             _ => &[],
         }
     }
@@ -42,6 +49,11 @@ impl DeployStep {
     /// Returns `true` if this step runs whenever `other` does, because `other` is in all of its branches.
     pub(super) fn runs_whenever(&self, other: &DeployStep) -> bool {
         other.branches.starts_with(&self.branches)
+    }
+
+    /// Returns `true` if the routine decides by itself whether this step runs together with `other`, as with `git diff --quiet`.
+    pub(super) fn may_run_unasked_with(&self, other: &DeployStep) -> bool {
+        self.branches.starts_with(&other.branches) && self.requested_depth <= other.branches.len()
     }
 }
 
@@ -74,9 +86,10 @@ pub(super) enum StepEffect {
     RemoveVolume(String),
     RemoveUnusedVolumes(UnusedVolumes),
     RemoveFolder(RemovedFolder),
+    /// Deletes the volume claims of the nodes.
+    RemoveClaims(AffectedNodes),
     CreateTopic(PartlyKnown),
-    /// Deletes the topic with this name, through a connection to these nodes.
-    DeleteTopic(PartlyKnown, AffectedNodes),
+    DeleteMessages(MessageDeletion),
     /// A sign that the cluster is thrown away in the end, such as a trap with `down`.
     TearDownLater,
     Call(RoutineCall),
@@ -88,6 +101,11 @@ impl StepEffect {
         StepEffect::Start(StartEffect { nodes, is_compose: false, project: None, directory: None })
     }
 
+    /// Returns `true` for an effect on another machine, which outlasts the hosted runner of a job.
+    pub(super) fn is_remote_deletion(&self) -> bool {
+        matches!(self, StepEffect::DeleteMessages(deletion) if deletion.is_remote)
+    }
+
     pub(super) fn deletes_data(&self) -> bool {
         matches!(
             self,
@@ -95,9 +113,21 @@ impl StepEffect {
                 | StepEffect::RemoveVolume(_)
                 | StepEffect::RemoveUnusedVolumes(_)
                 | StepEffect::RemoveFolder(_)
-                | StepEffect::DeleteTopic(..)
+                | StepEffect::RemoveClaims(_)
+                | StepEffect::DeleteMessages(_)
         )
     }
+}
+
+/// A call of one of Kafka's tools that deletes messages, or may make Kafka delete them.
+pub(super) struct MessageDeletion {
+    pub(super) data: RemovedData,
+    /// The name of the topic, if the whole topic is deleted.
+    pub(super) topic: Option<PartlyKnown>,
+    /// The nodes that the tool connects to.
+    pub(super) nodes: AffectedNodes,
+    /// Whether the tool connects to a full host name or an IP address, and so to another machine.
+    pub(super) is_remote: bool,
 }
 
 /// A start or restart of nodes.

@@ -1,30 +1,63 @@
-//! Recognises the commands that create a topic, to tell the temporary topic of a smoke test from one that holds data.
+//! Reads what a command does to topics, and tells the temporary topic of a smoke test from one that holds data.
 
-use super::step::StepEffect;
+use super::nodes::AffectedNodes;
+use super::step::{LocatedEffect, MessageDeletion, StepEffect, span_to_report};
 use super::variables::partly_known;
 use crate::shared::prelude::*;
+use kraftlint_model::scripts::deploy_routines::{RemovedData, RetentionSetting};
 use kraftlint_model::storage::partly_known::PartlyKnown;
 use kraftlint_reading::text::{HOLE, Holes as _, matches_with_holes};
+use script::DeletingCall;
 
-/// Returns the effect of `kafka-topics --create`, or of a producer, whose first message creates a missing topic.
-pub(super) fn creation_effect(sources: &Sources, command: &Command) -> Option<StepEffect> {
+/// Returns the effects of a command that creates a topic or deletes messages. `nodes_at` finds the nodes at its bootstrap servers.
+///
+/// The first message of a producer creates a missing topic, too.
+pub(super) fn effects(
+    sources: &Sources,
+    command: &Command,
+    nodes_at: impl Fn(&Text) -> AffectedNodes,
+) -> Vec<LocatedEffect> {
     let created = script::create_topic(command).and_then(|created| created.name);
-    let name = created.as_ref().map(Text::slice).or_else(|| script::produced_topic(command))?;
-    Some(StepEffect::CreateTopic(partly_known(sources, name)))
+    if let Some(name) = created.as_ref().map(Text::slice).or_else(|| script::produced_topic(command)) {
+        return vec![(StepEffect::CreateTopic(partly_known(sources, name)), command.span)];
+    }
+
+    let Some(servers) = command.value("--bootstrap-server") else { return Vec::new() };
+    let host = address::host_of(servers.as_str().split(',').next().unwrap_or_default());
+    let is_remote = host.contains('.') && !address::is_loopback(host);
+
+    let mut effects = Vec::new();
+    for call in script::deleting_calls(command) {
+        let (data, topic, place) = match call {
+            DeletingCall::Topic { name, option } => {
+                let topic = partly_known(sources, name.slice());
+                (RemovedData::Topic(topic.text.clone()), Some(topic), span_to_report(sources, option))
+            }
+            DeletingCall::Records(tool) => (RemovedData::Records, None, span_to_report(sources, tool)),
+            DeletingCall::Retention { topic, key, value, entry } => {
+                let [topic, value] = [topic, value].map(|text| Some(text?.as_str().to_owned()));
+                (RemovedData::Retention(RetentionSetting { topic, key: key.to_owned(), value }), None, entry)
+            }
+        };
+        let deletion = MessageDeletion { data, topic, nodes: nodes_at(&servers.to_text()), is_remote };
+        effects.push((StepEffect::DeleteMessages(deletion), place));
+    }
+    effects
 }
 
-/// Returns `true` if the `effects` create the topic and then delete it, as a smoke test does.
+/// Returns `true` if `deletion` is about a topic that the `effects` create and then delete, as a smoke test does.
 ///
 /// An additional deletion before the creation is allowed, because a test may clean up after its previous run.
 pub(super) fn is_scratch_topic<'e>(
-    name: &PartlyKnown,
+    deletion: &MessageDeletion,
     effects: impl Iterator<Item = &'e StepEffect>,
 ) -> bool {
+    let Some(name) = &deletion.topic else { return false };
     let mut is_created = false;
     for effect in effects {
         match effect {
             StepEffect::CreateTopic(created) => is_created |= deletion_targets_topic(name, created),
-            StepEffect::DeleteTopic(deleted, _) if is_created && deleted == name => return true,
+            StepEffect::DeleteMessages(other) if is_created && other.topic == deletion.topic => return true,
             _ => {}
         }
     }

@@ -3,7 +3,7 @@
 use crate::shared::prelude::*;
 
 /// The options of kubectl and Helm whose value may be the next word.
-const OPTIONS_WITH_VALUE: [&str; 23] = [
+const OPTIONS_WITH_VALUE: [&str; 24] = [
     "-n",
     "--namespace",
     "--context",
@@ -20,6 +20,7 @@ const OPTIONS_WITH_VALUE: [&str; 23] = [
     "--patch",
     "--patch-file",
     "-l",
+    "--selector",
     "-c",
     "--type",
     "--name",

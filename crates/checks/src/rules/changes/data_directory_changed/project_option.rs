@@ -35,7 +35,7 @@ pub(super) fn check_node(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>
         .map(|old_deploy| (old_deploy.routine.as_str(), old_deploy.starts.as_slice()))
         .collect();
 
-    for deploy in deploys.iter().filter(|deploy| !deploy.is_trial) {
+    for deploy in deploys.iter().filter(|deploy| deploy.is_deployment) {
         let Some(old_starts) = old_starts_by_routine.get(deploy.routine.as_str()) else { continue };
         // Commands are paired by position, which is only reliable if none was added or removed.
         if old_starts.len() != deploy.starts.len() {

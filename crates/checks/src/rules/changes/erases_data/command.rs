@@ -12,11 +12,19 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 /// Returns a finding if starting the node deletes a data directory, and did not before the change.
 fn check_node(NodePair { old, new }: NodePair<'_>) -> Option<Finding> {
     let (before, after) = (&old.deploy_effects, &new.deploy_effects);
-    let erasure = after.erasure.as_ref().filter(|_| before.erasure.is_none())?;
+    let erasure = after.erasure.as_ref()?;
+    let was_always_erased = before.erasure.as_ref().is_some_and(|earlier| earlier.marker.is_none());
+    if was_always_erased
+        || erasure.marker.as_ref().is_some_and(|marker| before.created_files.contains(marker))
+    {
+        return None;
+    }
 
     let message = format!("this change deletes the data directory {}", erasure.dir);
-    let finding =
-        Finding::new(Code::KL974, erasure.place, message).label("deletes it each time that it runs");
+    let finding = Finding::new(Code::KL974, erasure.place, message).label(match erasure.marker {
+        Some(_) => "deletes it once on each node, because no disk has the marker yet",
+        None => "deletes it each time that it runs",
+    });
     let (finding, undo) = match only_changed_variable(before, after) {
         Some((name, value)) => {
             (finding.related(value.span(), "this value leads to it"), format!("Revert the change to {name}."))

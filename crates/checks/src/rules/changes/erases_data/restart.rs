@@ -5,9 +5,9 @@
 
 use crate::base::changes::transition::ClusterTransition;
 use crate::base::changes::view::{NodePair, hosts_partitions};
-use crate::base::context::problem_counts::ProblemCounts;
 use crate::base::context::revision::Revision;
 use crate::base::diagnostic::own_commands::ACCEPT;
+use crate::base::faults::temporary_data::data_matters;
 use crate::base::platform::data_loss_on_restart::{abandons_container_data, is_erased_by_restart};
 use crate::base::prelude::*;
 use crate::base::wording::keep_disk::data_loss_terms_in_revision;
@@ -64,16 +64,10 @@ pub fn has_data_at_stake(revision: &Revision) -> bool {
 /// Returns the nodes that run with the earlier files, and start empty if they are restarted with the later ones.
 /// Returns none for a cluster that is made to be thrown away.
 pub(crate) fn erased_by_restart<'m>(cx: &OneChange<'m>) -> Vec<NodePair<'m>> {
-    let Revision { model: before, problem_counts, .. } = cx.before;
-    // A cluster on one machine that has no data volume in either revision is made to be thrown away.
-    if !before.spans_machines(cx.old_cluster)
-        && !cx.old_nodes().any(|old| has_volume(before, problem_counts, old))
-        && !cx.new_nodes().any(|new| has_volume(cx.model, cx.health, new))
-    {
+    if !data_matters(cx) {
         return Vec::new();
     }
-
-    let running = cx.pairs().filter(|pair| !problem_counts.fails_to_start(&pair.old.name));
+    let running = cx.pairs().filter(|pair| !cx.before.problem_counts.fails_to_start(&pair.old.name));
     running.filter(|pair| cx.transition().erases_data_of(pair.old, pair.new)).collect()
 }
 
@@ -91,11 +85,6 @@ fn may_run_without_disk(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'_>)
     cx.before.problem_counts.fails_to_start(&old.name)
         && is_erased_by_restart(&cx.before.model, old)
         && is_erased_by_restart(cx.model, new)
-}
-
-/// Returns `true` if the node has a data volume, even one that misses its log directories (KL304).
-fn has_volume(model: &Model, problem_counts: &ProblemCounts, node: &Node) -> bool {
-    model.keeps_data(node) || problem_counts.has_error_or_warning(node.node_ref, &[Code::KL304])
 }
 
 /// Returns `true` if the node's new container does not get the data of its old one.

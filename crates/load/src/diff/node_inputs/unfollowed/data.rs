@@ -10,6 +10,8 @@ use super::concerned_nodes::ConcernedNodes;
 use super::prefix_filter::BytePairFilter;
 use super::statements::split_words;
 use crate::shared::prelude::*;
+use kraftlint_knowledge::script::harm;
+use kraftlint_model::Platform;
 use kraftlint_model::storage::disks::{DataDir, Disk};
 use kraftlint_reading::text::HOLE;
 
@@ -253,6 +255,30 @@ impl DataNames {
 pub(super) fn deletes_or_moves(statement: &str) -> bool {
     let mut programs = split_words(statement).filter_map(|word| word.rsplit(['.', '/', '@']).next());
     programs.any(|program| DESTRUCTIVE_WORDS.contains(&program))
+}
+
+/// Returns `true` if `statement` runs `sed` on `meta.properties`, and may do more than print.
+pub(super) fn edits_meta_properties(statement: &str) -> bool {
+    let Some((_, arguments)) = statement.split_once("sed ") else { return false };
+    let call = arguments.split([')', '&']).next().unwrap_or_default();
+    statement.contains("meta.properties") && !harm::sed_only_prints(call.split_whitespace())
+}
+
+/// Returns the nodes that `docker run` gives a data directory such as `$PWD/data`, by the file with that command.
+pub(super) fn nodes_with_relative_mounts<'s>(
+    sources: &'s Sources,
+    model: &Model,
+) -> HashMap<&'s str, ConcernedNodes> {
+    let mut nodes: HashMap<&str, ConcernedNodes> = HashMap::default();
+    let is_relative = |dir: &DataDir<'_>| dir.disk == Disk::Machine && !dir.path_on_disk.starts_with('/');
+    for node in &model.nodes {
+        if matches!(model.platform(node.process), Platform::DockerRun)
+            && model.data_dirs(node).iter().any(is_relative)
+        {
+            Arc::make_mut(nodes.entry(sources.name(node.anchor.file)).or_default()).push(node.node_ref);
+        }
+    }
+    nodes
 }
 
 /// Returns `data` for `./data`, `../data`, `~/data` and `$PWD/data`.

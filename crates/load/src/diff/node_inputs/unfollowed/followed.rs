@@ -82,6 +82,9 @@ impl FollowedInFile {
         let is_in_test = self.test_lines.contains(&line);
 
         match reason {
+            LineRelevance::RunsAdminTool | LineRelevance::SetsRetention | LineRelevance::ChangesFolder => {
+                false
+            }
             // A node's file may also define a job or another service that deletes the data.
             LineRelevance::NamesData | LineRelevance::LongValue => {
                 is_compared_by_effect && !deletes_or_moves(&statement.text)

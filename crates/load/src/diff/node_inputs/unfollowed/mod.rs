@@ -1,4 +1,5 @@
-//! Searches files of any format for lines that run Compose for a node, set its variables, name its data, or call a task that removes it.
+//! Searches files of any format for lines that run Compose for a node, set its variables, call an admin tool, name its data, or call a task that
+//! removes it.
 //!
 //! kraftlint does not work out what such a line does. If the line differs between two revisions, the plan is uncertain.
 

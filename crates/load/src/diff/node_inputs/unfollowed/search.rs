@@ -33,6 +33,8 @@ pub(super) struct UnfollowedSearch<'s> {
     /// The variables in env files and inventories whose values name a node's data. Any file may use them.
     global_variables: VariableValues,
     all_nodes: ConcernedNodes,
+    /// The nodes that `docker run` gives a data directory by a relative path, by the file with that command.
+    relative_mounts: HashMap<&'s str, ConcernedNodes>,
 }
 
 impl<'s> UnfollowedSearch<'s> {
@@ -50,6 +52,7 @@ impl<'s> UnfollowedSearch<'s> {
             followed: FollowedLines::new(reader, model, objects),
             all_nodes: ConcernedNodes::new(model.nodes.iter().map(|node| node.node_ref).collect()),
             assignments: VariableAssignments::new(reader, model),
+            relative_mounts: data::nodes_with_relative_mounts(&reader.sources, model),
         }
     }
 
@@ -85,11 +88,19 @@ impl<'s> UnfollowedSearch<'s> {
                 None
             };
             // The first reason that applies is recorded.
+            let all_nodes_if = |condition: bool| condition.then_some(&self.all_nodes);
+            let changes_folder = statements::changes_directory(statement.first_line);
             let reasons = [
+                (LineRelevance::RunsAdminTool, all_nodes_if(script::changes_cluster(text))),
+                (LineRelevance::SetsRetention, all_nodes_if(sets_retention_in_terraform(file, text))),
+                (LineRelevance::ChangesFolder, self.relative_mounts.get(file).filter(|_| changes_folder)),
                 (LineRelevance::RunsCompose, caller.affected_nodes(&statement)),
                 (
                     LineRelevance::NamesData,
-                    self.data_names.owners_named_in(text).or(self.projects.nodes_pruned_by(text)),
+                    self.data_names
+                        .owners_named_in(text)
+                        .or(self.projects.nodes_pruned_by(text))
+                        .or(all_nodes_if(data::edits_meta_properties(text))),
                 ),
                 (LineRelevance::CallsRemoval, tasks.nodes_erased_by_call(file, text)),
                 (LineRelevance::LongValue, self.nodes_hidden_in_long_value(text)),
@@ -168,7 +179,7 @@ impl<'s> UnfollowedSearch<'s> {
 
     /// Returns the lines of code in `file`, or none if its `text` is binary or a quick scan finds nothing that concerns a node.
     fn code_lines(&self, file: &str, text: &str, tasks: &ErasingTasks) -> Vec<CodeLine> {
-        if text.contains('\0') || !self.may_concern_nodes(text, tasks) {
+        if text.contains('\0') || !self.may_concern_nodes(file, text, tasks) {
             return Vec::new();
         }
         let code = match self.reader.sources.find(file) {
@@ -178,8 +189,12 @@ impl<'s> UnfollowedSearch<'s> {
         statements::code_lines(&code, &self.global_variables)
     }
 
-    fn may_concern_nodes(&self, text: &str, tasks: &ErasingTasks) -> bool {
-        self.projects.may_be_called_in(text)
+    fn may_concern_nodes(&self, file: &str, text: &str, tasks: &ErasingTasks) -> bool {
+        self.relative_mounts.contains_key(file)
+            || text.contains("meta.properties")
+            || sets_retention_in_terraform(file, text)
+            || script::may_change_cluster(text)
+            || self.projects.may_be_called_in(text)
             || self.data_names.may_be_named_in(text)
             || self.assignments.may_be_set_in(text)
             || self.global_variables.are_mentioned_in(text)
@@ -190,12 +205,24 @@ impl<'s> UnfollowedSearch<'s> {
 /// Returns how many lines are compared for a `statement` that is relevant for this `reason`.
 fn compared_line_count(statement: &Statement<'_>, reason: LineRelevance) -> usize {
     match reason {
-        LineRelevance::CallsRemoval | LineRelevance::SetsVariable => statement.line_count,
+        LineRelevance::CallsRemoval
+        | LineRelevance::SetsVariable
+        | LineRelevance::RunsAdminTool
+        | LineRelevance::ChangesFolder => statement.line_count,
         // The block may say what happens, as `state: absent` does below an Ansible module.
-        LineRelevance::RunsCompose | LineRelevance::NamesData | LineRelevance::LongValue => {
-            statement.line_count_with_block()
-        }
+        LineRelevance::RunsCompose
+        | LineRelevance::NamesData
+        | LineRelevance::LongValue
+        | LineRelevance::SetsRetention => statement.line_count_with_block(),
     }
+}
+
+/// Returns `true` if `text`, from a file of Terraform, has a key such as `"retention.ms"` or `retention_ms`.
+fn sets_retention_in_terraform(file: &str, text: &str) -> bool {
+    matches!(by_name::extension(file), "tf" | "tfvars")
+        && script::RETENTION_KEYS
+            .iter()
+            .any(|key| text.contains(key) || text.contains(&key.replace('.', "_")))
 }
 
 fn may_define_tasks(file: &str) -> bool {

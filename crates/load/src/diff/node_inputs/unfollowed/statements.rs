@@ -85,7 +85,7 @@ impl<'l> Statement<'l> {
     }
 }
 
-fn changes_directory(line: &CodeLine) -> bool {
+pub(super) fn changes_directory(line: &CodeLine) -> bool {
     matches!(split_words(&line.text).next(), Some("cd" | "pushd"))
 }
 

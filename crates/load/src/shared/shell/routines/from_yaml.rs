@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use super::routine::{Routine, RoutinePurpose};
+use super::routine::{Routine, RoutinePurpose, name_has_any_word};
 use super::session::{RoutineStep, ShellSession, StepForm};
 use crate::shared::yaml::yaml_fields::{node_at_path, nodes_below};
 use crate::shared::yaml::yaml_parts::{is_command_key, mapping_pairs};
 use kraftlint_model::scripts::commands::CommandOrigin;
+use kraftlint_reading::by_name;
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Sources;
 use kraftlint_reading::text::HOLE;
@@ -60,6 +61,15 @@ pub(crate) fn has_disposable_docker(tree: &YamlTree, job: NodeId) -> bool {
     runner.starts_with("ubuntu-") && !mentions_any(tree, job, &["ssh", "--context", "DOCKER_HOST"])
 }
 
+/// Returns `true` if a job of GitHub or GitLab deploys to an `environment` that is not for development, tests or reviews.
+fn has_lasting_environment(tree: &YamlTree, job: NodeId) -> bool {
+    let environment =
+        node_at_path(tree, job, &["environment", "name"]).or(node_at_path(tree, job, &["environment"]));
+    environment.and_then(|name| tree.str(name)).is_some_and(|name| {
+        !by_name::is_for_development(name) && !name_has_any_word(name, &["preview", "review"])
+    })
+}
+
 /// Returns `true` if a key or scalar at or below `root` contains one of `words`.
 fn mentions_any(tree: &YamlTree, root: NodeId, words: &[&str]) -> bool {
     nodes_below(tree, vec![root]).any(|node| tree.str(node).is_some_and(|text| contains_any(text, words)))
@@ -73,7 +83,8 @@ struct StepFinder<'t> {
 }
 
 impl StepFinder<'_> {
-    /// Builds the routine for the entry `key: job`. Unless its name says otherwise, it is a test if its containers end with the job.
+    /// Builds the routine for the entry `key: job`. Unless its name or its environment says otherwise, it is a test if its
+    /// containers end with the job.
     fn job_routine(
         &mut self,
         sources: &Sources,
@@ -93,7 +104,12 @@ impl StepFinder<'_> {
         let default_purpose =
             if has_disposable_docker(tree, job) { RoutinePurpose::Test } else { RoutinePurpose::Unknown };
         let place = tree.span(key).cover(tree.span(job));
-        Routine { place, shells, ..Routine::new(sources, tree.file(), name, default_purpose) }
+        let mut routine =
+            Routine { place, shells, ..Routine::new(sources, tree.file(), name, default_purpose) };
+        if has_lasting_environment(tree, job) {
+            routine.purpose = RoutinePurpose::Deploy;
+        }
+        routine
     }
 
     /// Returns a session for each mapping at or below `root` that has commands, in document order.

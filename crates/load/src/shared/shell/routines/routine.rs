@@ -5,7 +5,10 @@ use kraftlint_knowledge::script::Command;
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::source::{FileId, Sources, Span, path};
 
-/// The words in a name that suggest each purpose. The first entry that matches applies.
+/// The words that make a routine a deployment if they are in its own name, whatever else that name says.
+const DEPLOYMENT_WORDS: [&str; 5] = ["deploy", "release", "rollout", "update", "upgrade"];
+
+/// The words that suggest each purpose, also in the name of a routine's file. The first entry that matches applies.
 const PURPOSE_WORDS: [(RoutinePurpose, &[&str]); 3] = [
     (
         RoutinePurpose::Reset,
@@ -46,8 +49,9 @@ impl Routine {
         name: &str,
         default_purpose: RoutinePurpose,
     ) -> Routine {
-        let file_purpose = RoutinePurpose::from_name(path::file_name(sources.name(file)));
-        let purpose = RoutinePurpose::from_name(name).or(file_purpose).unwrap_or(default_purpose);
+        let file_name = path::file_name(sources.name(file));
+        let own_purpose = RoutinePurpose::from_name(if name.is_empty() { file_name } else { name });
+        let purpose = own_purpose.or(RoutinePurpose::suggested_by(file_name)).unwrap_or(default_purpose);
         let place = Span::new(file, 0..sources.file(file).bytes().len());
         Routine { file, place, name: name.to_owned(), purpose, prerequisites: Vec::new(), shells: Vec::new() }
     }
@@ -56,13 +60,16 @@ impl Routine {
         self.shells.iter().flat_map(ShellSession::commands)
     }
 
+    /// Returns the name of the target or job, or that of the file for a whole script.
+    pub(crate) fn own_name<'r>(&'r self, sources: &'r Sources) -> &'r str {
+        if self.name.is_empty() { path::file_name(sources.name(self.file)) } else { &self.name }
+    }
+
     /// Returns `true` for a build, a test or a demo, whose values say nothing about those that the real cluster runs with.
     pub(crate) fn is_trial(&self, sources: &Sources) -> bool {
-        // The file name is only used for a whole file. Otherwise "ci" in `.gitlab-ci.yml` would match for every job.
-        let name = if self.name.is_empty() { path::file_name(sources.name(self.file)) } else { &self.name };
         match self.purpose {
             RoutinePurpose::Test => true,
-            RoutinePurpose::Unknown => name_has_any_word(name, &TRIAL_WORDS),
+            RoutinePurpose::Unknown => name_has_any_word(self.own_name(sources), &TRIAL_WORDS),
             RoutinePurpose::Reset | RoutinePurpose::Deploy => false,
         }
     }
@@ -95,8 +102,15 @@ pub(crate) enum RoutinePurpose {
 }
 
 impl RoutinePurpose {
-    /// Returns the purpose that a word in `name` suggests, such as `Test` for `run-e2e.sh`.
+    /// Returns the purpose of a routine with this name, such as `Test` for `run-e2e.sh` and `Deploy` for `test-and-release`.
     pub(crate) fn from_name(name: &str) -> Option<RoutinePurpose> {
+        if name_has_any_word(&split_camel_case(name), &DEPLOYMENT_WORDS) {
+            return Some(RoutinePurpose::Deploy);
+        }
+        RoutinePurpose::suggested_by(name)
+    }
+
+    fn suggested_by(name: &str) -> Option<RoutinePurpose> {
         let (purpose, _) = PURPOSE_WORDS.iter().find(|(_, words)| name_has_any_word(name, words))?;
         Some(*purpose)
     }
@@ -105,4 +119,18 @@ impl RoutinePurpose {
 /// Returns `true` if one of the alphanumeric runs in `name`, converted to lower case, is among `words`.
 pub(crate) fn name_has_any_word(name: &str, words: &[&str]) -> bool {
     name.to_ascii_lowercase().split(|c: char| !c.is_ascii_alphanumeric()).any(|word| words.contains(&word))
+}
+
+/// Splits a name into lower-case words: `resetKafka` becomes `reset kafka`.
+pub(crate) fn split_camel_case(name: &str) -> String {
+    let mut words = String::new();
+    let mut follows_lower_case = false;
+    for letter in name.chars() {
+        if follows_lower_case && letter.is_ascii_uppercase() {
+            words.push(' ');
+        }
+        words.push(letter.to_ascii_lowercase());
+        follows_lower_case = letter.is_ascii_lowercase();
+    }
+    words
 }

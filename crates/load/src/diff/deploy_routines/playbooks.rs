@@ -1,0 +1,79 @@
+//! Reads the tasks of Ansible's modules for Compose as the commands that they run.
+
+use std::rc::Rc;
+
+use crate::shared::prelude::*;
+use crate::shared::search::variable_references::replace_template_tags_with_holes;
+use crate::shared::shell::routines::{Routine, RoutinePurpose, RoutineStep, ShellSession};
+use crate::shared::yaml::yaml_fields::{all_nodes, node_at_path};
+use crate::shared::yaml::yaml_parts::mapping_pairs;
+use kraftlint_model::scripts::commands::CommandOrigin;
+use kraftlint_reading::yaml::NodeId;
+
+/// Returns the tasks of `file` that run Compose as one routine, or `None` if it has none.
+pub(super) fn read(reader: &Reader<'_>, file: FileId) -> Option<Routine> {
+    if !reader.mentions(file, &["docker_compose"]) {
+        return None;
+    }
+    let tree = &reader.yaml(file);
+    let mut modules = Vec::from_iter(all_nodes(tree).filter_map(|task| compose_module(tree, task)));
+    modules.order_by_key(|(key, _)| tree.span(*key).start);
+    let conditions =
+        Vec::from_iter(all_nodes(tree).filter_map(|block| Some((tree.span(block), condition(tree, block)?))));
+
+    let mut shells = Vec::new();
+    for (key, options) in modules {
+        let folder = node_at_path(tree, options, &["project_src"]).and_then(|folder| tree.text(folder));
+        let Some(folder) = folder else { continue };
+        let around = conditions.iter().filter(|(block, _)| block.contains(tree.span(key)));
+        shells.push(ShellSession {
+            origin: CommandOrigin::Task,
+            folder: replace_template_tags_with_holes(&folder).to_string(),
+            conditions: around.map(|(_, condition)| Rc::clone(condition)).collect(),
+            is_remote: true,
+            is_test: false,
+            steps: vec![RoutineStep::from_script(script::parse_argv(&command_words(tree, key, options)))],
+        });
+    }
+    (!shells.is_empty())
+        .then(|| Routine { shells, ..Routine::new(&reader.sources, file, "", RoutinePurpose::Unknown) })
+}
+
+/// Returns the key and the options of a module such as `community.docker.docker_compose_v2`, if `task` calls one.
+fn compose_module(tree: &YamlTree, task: NodeId) -> Option<(NodeId, NodeId)> {
+    mapping_pairs(tree, task).iter().copied().find(|(key, _)| {
+        matches!(
+            tree.str(*key).and_then(|name| name.rsplit('.').next()),
+            Some("docker_compose" | "docker_compose_v2")
+        )
+    })
+}
+
+/// Returns the `when` of a task or block, or its `tags` if it only runs on request.
+fn condition(tree: &YamlTree, block: NodeId) -> Option<Rc<str>> {
+    let source = |key: &str| tree.source().get(tree.span(node_at_path(tree, block, &[key])?).range());
+    source("when").or(source("tags").filter(|tags| tags.contains("never"))).map(Rc::from)
+}
+
+/// Returns the command that the module at `key` runs with these `options`.
+fn command_words(tree: &YamlTree, key: NodeId, options: NodeId) -> Vec<Text> {
+    let option = |name: &str| node_at_path(tree, options, &[name]);
+    let word = |word: &str| Text::decoded(word, tree.span(key));
+
+    let mut words = vec![word("docker"), word("compose")];
+    for (name, flag) in [("project_name", "-p"), ("files", "-f")] {
+        let Some(values) = option(name) else { continue };
+        for value in tree.items_or_self(&values).iter().filter_map(|value| tree.text(*value)) {
+            words.extend([word(flag), replace_template_tags_with_holes(&value)]);
+        }
+    }
+    match option("state").and_then(|state| tree.str(state)) {
+        Some("absent") => words.push(word("down")),
+        Some("stopped") => return [words, vec![word("stop")]].concat(),
+        _ => return [words, vec![word("up")]].concat(),
+    }
+
+    let is_true = |value: &NodeId| matches!(tree.str(*value), Some("True" | "true" | "yes"));
+    words.extend(option("remove_volumes").filter(is_true).map(|value| Text::decoded("-v", tree.span(value))));
+    words
+}
