@@ -11,7 +11,7 @@ use serde_json::Value;
 
 use crate::harness::support::{Complaints, run, sample, scratch, trial};
 
-/// The text of each file, by its name. In an edit, the entry `finds` has the expected findings.
+/// The text of each file, by its name. In an edit, the entry `finds` has the expected finding, and `plan` a part of the plan.
 type Files = BTreeMap<String, String>;
 
 #[derive(Deserialize)]
@@ -71,7 +71,7 @@ fn replay(name: &str, c: &mut Complaints) {
         for edit in sample::rows(edits) {
             let (folder, mut files) = (scratch::new_folder(), table.clusters[cluster].clone());
             files.extend(edit.clone());
-            let expected = Vec::from_iter(files.remove("finds"));
+            let (expected, in_plan) = (Vec::from_iter(files.remove("finds")), files.remove("plan"));
             write(&folder.path().join("before"), &files, "${1}");
             write(&folder.path().join("after"), &files, "${2}");
 
@@ -79,6 +79,7 @@ fn replay(name: &str, c: &mut Complaints) {
             c.equal(&about, &expected, &findings(folder.path()));
             let plan = run::run(folder.path(), &["changes", "--before", "before", "after"]);
             c.equal(&format!("exit code of {about}"), &i32::from(!expected.is_empty()), &plan.code);
+            c.check(in_plan.is_none_or(|part| plan.out.contains(&part)), || format!("{about}: {}", plan.out));
         }
     }
 }
@@ -157,6 +158,7 @@ fn write(folder: &Path, files: &Files, side: &str) {
         let text = edit
             .replace_all(text, side)
             .replace("DC", "docker compose")
+            .replace("CONFIGS", "/opt/kafka/bin/kafka-configs.sh --alter --bootstrap-server")
             .replace("TOPICS", "/opt/kafka/bin/kafka-topics.sh --bootstrap-server");
         if !text.is_empty() {
             run::write(folder, name.replace("WORKFLOW", ".github/workflows/main.yml"), text + "\n");

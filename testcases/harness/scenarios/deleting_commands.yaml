@@ -1,9 +1,10 @@
 # Edits of scripts and pipelines, by the cluster beside them. `deleting_commands.rs` replays them.
 #
 # Each edit has its files, with `«before¦after»` for what changes. A file that is empty in one revision does not exist there.
-# `finds` has the rule and the text that the finding points to; without it, the change must pass.
+# `finds` has the rule and the text that the finding points to; without it, the change must pass. `plan` is a part of the plan.
 #
-# `DC` stands for `docker compose`, `TOPICS` for `kafka-topics.sh --bootstrap-server`, and `WORKFLOW` for the path of a GitHub workflow.
+# `DC` stands for `docker compose`, `TOPICS` for `kafka-topics.sh --bootstrap-server`, `CONFIGS` for
+# `kafka-configs.sh --alter --bootstrap-server`, and `WORKFLOW` for the path of a GitHub workflow.
 
 clusters:
   volume:
@@ -136,7 +137,8 @@ edits:
     volume:
       - {up.sh: "DC down\n«¦docker volume prune -af»\nDC up -d", finds: KL974 volume prune}
       - {up.sh: "DC down «¦&& docker volume prune --all --force»\nDC up -d", finds: KL974 volume prune}
-      - {up.sh: "DC down\n«¦docker volume prune -f»\nDC up -d", finds: KL974 volume prune}
+      - {up.sh: "DC down\n«¦docker volume prune -f»\nDC up -d", plan: needs review}
+      - {up.sh: "DC down\n«¦podman volume prune -f»\nDC up -d", finds: KL974 volume prune}
       - {up.sh: "DC down\ndocker volume prune -«¦a»f\nDC up -d", finds: KL974 volume prune}
       - {up.sh: "DC down\ndocker system prune -af «¦--volumes»\nDC up -d", finds: KL974 system prune}
       - {up.sh: "DC stop\n«¦docker system prune -f --volumes»\nDC up -d", finds: KL974 system prune}
@@ -275,7 +277,8 @@ edits:
       - {.gitlab-ci.yml: "ship:\n  script:\n    - DC up -d\n«¦    - DC exec -T kafka TOPICS localhost:9092 --delete --topic a»", finds: KL974 --delete}
       - {deploy-topics.sh: "«¦docker exec mq TOPICS localhost:9092 --delete --topic a»", finds: KL974 --delete}
       - {compose.override.yml: "services:\n  init: {image: 'apache/kafka:4.1.0', command: 'TOPICS kafka:9094 «--describe¦--delete» --topic a'}", finds: KL974 --delete}
-      - {compose.override.yml: "services:\n  init: {image: 'apache/kafka:4.1.0', profiles: [tools], command: 'TOPICS kafka:9094 «--describe¦--delete» --topic a'}"}
+      - {compose.override.yml: "services:\n  init: {image: 'apache/kafka:4.1.0', profiles: [tools], command: 'TOPICS kafka:9094 «--describe¦--delete» --topic a'}", finds: KL974 --delete}
+      - {compose.override.yml: "services:\n  init: {image: 'apache/kafka:4.1.0', profiles: [reset], command: 'TOPICS kafka:9094 «--describe¦--delete» --topic a'}", plan: needs review}
       - {compose.override.yml: "services:\n  «a¦b»: {image: 'apache/kafka:4.1.0', command: 'TOPICS kafka:9094 --delete --topic a'}"}
       - {compose.override.yml: "services:\n  init:\n    image: apache/kafka:4.1.0\n    command: [sh, -c, 'TOPICS kafka:9094 --create --topic a«¦ && TOPICS kafka:9094 --delete --topic a»']"}
       - {up.sh: "DC up -d\n«¦TOPICS localhost:9092 --create --topic ping\nTOPICS localhost:9092 --delete --topic ping»"}
@@ -294,7 +297,7 @@ edits:
       - {up.sh: "DC up -d\n«¦TOPICS localhost:9092 --create --topic $T\nTOPICS localhost:9092 --delete --topic \"${T}\"»"}
       - {up.sh: "DC up -d\nTOPICS localhost:9092 --create --topic a\n«¦TOPICS localhost:9092 --delete --topic '.*'»", finds: KL974 --delete}
       - {.gitlab-ci.yml: "a:\n  script: DC up -d\n«¦b:\n  needs: [a]\n  script: TOPICS localhost:9092 --delete --topic a»", finds: KL974 --delete}
-      - {.gitlab-ci.yml: "a:\n  script: DC up -d\n«¦b:\n  needs: [a]\n  when: manual\n  script: TOPICS localhost:9092 --delete --topic a»"}
+      - {.gitlab-ci.yml: "a:\n  script: DC up -d\n«¦b:\n  needs: [a]\n  when: manual\n  script: TOPICS localhost:9092 --delete --topic a»", finds: KL974 --delete}
     host:
       - {up.sh: "systemctl restart kafka\n«¦TOPICS mq.shop.internal:9092 --delete --topic a»", finds: KL974 --delete}
     pods:
@@ -351,16 +354,16 @@ edits:
       - {up.sh: "./up.sh\n«¦true»\nDC up -d"}
       - {up.sh: "if [ -n \"$(DC ps -q)\" ]; then\n  DC down «¦-v»\nfi\nDC up -d", finds: KL974 -v}
       - {up.sh: "if docker ps | grep -q mq; then\n  date\n  DC down «¦-v»\nfi\nDC up -d", finds: KL974 -v}
-      - {up.sh: "«¦if docker ps | grep -q zookeeper; then DC down -v; fi»\nDC up -d"}
+      - {up.sh: "«¦if docker ps | grep -q zookeeper; then DC down -v; fi»\nDC up -d", finds: KL974 -v}
       - {up.sh: "N=$(DC ps -q | wc -l)\nif [ $N -gt 0 ]; then DC down; fi\n«¦docker volume prune -af»\nDC up -d", finds: KL974 volume prune}
-      - {up.sh: "if DC ps | grep -q unhealthy; then DC down «¦-v»; fi\nDC up -d"}
-      - {up.sh: "if [ -z \"$(DC ps -q)\" ]; then DC down «¦-v»; fi\nDC up -d"}
+      - {up.sh: "if DC ps | grep -q unhealthy; then DC down «¦-v»; fi\nDC up -d", finds: KL974 -v}
+      - {up.sh: "if [ -z \"$(DC ps -q)\" ]; then DC down «¦-v»; fi\nDC up -d", finds: KL974 -v}
       - {up.sh: "if [ -n \"$(DC ps -q)\" ]; then DC down «¦-v»; exit; fi\nDC up -d"}
       - {up.sh: "[ -n \"$(DC ps -q)\" ] && [ $1 = new ] && DC down «¦-v»\nDC up -d"}
       - {up.sh: "if [ -n \"$(DC ps -q)\" ]; then echo runs; fi\ncase $1 in new) DC down «¦-v»;; esac\nDC up -d"}
       - {up.sh: "DC ps | grep -q Up && echo runs\ncase $1 in new) DC down «¦-v»;; esac\nDC up -d"}
-      - {up.sh: "if ! DC ps | grep -q Up; then DC down «¦-v»; fi\nDC up -d"}
-      - {up.sh: "if [ -n \"$(DC ps -q)\" ]; then echo runs; else DC down «¦-v»; fi\nDC up -d"}
+      - {up.sh: "if ! DC ps | grep -q Up; then DC down «¦-v»; fi\nDC up -d", finds: KL974 -v}
+      - {up.sh: "if [ -n \"$(DC ps -q)\" ]; then echo runs; else DC down «¦-v»; fi\nDC up -d", finds: KL974 -v}
       - {up.sh: "if [ -n \"$(DC ps -q)\" ] && [ $1 = new ]; then DC down «¦-v»; fi\nDC up -d"}
       - {up.sh: "if [ -n \"$(DC ps -q)\" ]; then\n  if [ $1 = new ]; then DC down «¦-v»; fi\nfi\nDC up -d"}
       - {up.sh: "if [ $1 = new ]; then\n  if [ -n \"$(DC ps -q)\" ]; then echo runs; fi\n  DC down «¦-v»\nfi\nDC up -d"}
@@ -390,29 +393,185 @@ edits:
       - {package.json: '{"scripts": {"up": "DC up -d"«¦, "pretest": "DC down -v && DC up -d"»}}'}
       - {loadtest.sh: "DC down «¦-v»\nDC up -d", finds: KL974 -v}
       - {perf/run.sh: "«¦DC down -v\nDC up -d»"}
-      - {pull-latest.sh: "«¦DC down -v\nDC up -d»", finds: KL974 -v}
+      - {pull-latest.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d", finds: KL974 shop_data}
       - {update.sh: "«¦./resetKafka.sh»\nDC up -d", resetKafka.sh: "DC down\ndocker volume rm shop_data", finds: KL974 shop_data}
       - {recreate-prod.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d", finds: KL974 shop_data}
       - {clear-prod.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d"}
       - {upgrade-and-clear-cache.sh: "«¦DC down -v\nDC up -d»", finds: KL974 -v}
-      - {update-and-reseed.sh: "«¦DC down -v\nDC up -d»"}
+      - {update-and-reseed.sh: "«¦DC down -v\nDC up -d»", finds: KL974 -v}
       - {build-and-run.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d", finds: KL974 shop_data}
-      - {build.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d"}
+      - {build.sh: "DC down\n«¦docker volume rm shop_data»\nDC up -d", finds: KL974 shop_data}
       - {WORKFLOW: "jobs:\n build:\n  runs-on: self-hosted\n  environment: production\n  steps:\n  - run: DC down«¦; docker volume rm shop_data»\n  - run: DC up -d", finds: KL974 shop_data}
       - {.gitlab-ci.yml: "build:\n  environment: {name: staging}\n  script: [DC down, «¦docker volume rm shop_data,» DC up -d]", finds: KL974 shop_data}
-      - {.gitlab-ci.yml: "build:\n  environment: test\n  script: [DC down, «¦docker volume rm shop_data,» DC up -d]"}
-      - {WORKFLOW: "jobs:\n build:\n  runs-on: self-hosted\n  steps:\n  - run: DC down«¦; docker volume rm shop_data»\n  - run: DC up -d"}
+      - {.gitlab-ci.yml: "build:\n  environment: test\n  script: [DC down, «¦docker volume rm shop_data,» DC up -d]", finds: KL974 shop_data}
+      - {WORKFLOW: "jobs:\n build:\n  runs-on: self-hosted\n  steps:\n  - run: DC down«¦; docker volume rm shop_data»\n  - run: DC up -d", finds: KL974 shop_data}
+
+  deployments:
+    volume:
+      - {deploy-and-clean.sh: "DC down «¦-v»\nDC up -d", finds: KL974 -v}
+      - {upgradeShop.sh: "«¦DC down -v\nDC up -d»", finds: KL974 -v}
+      - {updater-test.sh: "«¦DC down -v\nDC up -d»"}
+      - {clean-deployment.sh: "«¦DC down -v\nDC up -d»"}
+      - {again.sh: "«¦DC down -v\nDC up -d»", plan: needs review}
+      - {Makefile: "up:\n\tDC up -d\n«¦seed:\n\tDC down -v\n\tDC up -d»", plan: needs review}
+      - {again.sh: "«¦DC down -v\nDC up -d»", .gitlab-ci.yml: "ship:\n  script: ssh box «true¦/opt/bin/again.sh»", finds: KL974 -v}
+      - {again.sh: "«¦DC down -v\nDC up -d»", README.md: "«¦Run `./again.sh` to start over.»"}
+      - {.gitlab-ci.yml: "«¦ship:\n  script: [DC down -v, DC up -d]»", finds: KL974 -v}
+      - {.gitlab-ci.yml: "smoke:\n  environment: production\n  script: [DC down «¦-v», DC up -d]", finds: KL974 -v}
+      - {.gitlab-ci.yml: "smoke:\n  environment: review/$BRANCH\n  script: [DC down «¦-v», DC up -d]"}
+      - {.github/workflows/tests.yml: "jobs:\n release:\n  runs-on: self-hosted\n  steps:\n  - run: DC down «¦-v» && DC up -d", finds: KL974 -v}
+      - {.github/workflows/release.yml: "jobs:\n build:\n  runs-on: ubuntu-latest\n  steps:\n  - run: DC down «¦-v» && DC up -d"}
+      - {deploy.sh: "if cmp -s a b; then date; else DC down «¦-v»; fi\nDC up -d", finds: KL974 -v}
+      - {deploy.sh: "git diff --quiet || DC down «¦-v»\nDC up -d", finds: KL974 -v}
+      - {deploy.sh: "if cmp -s a b; then date; elif [ $1 = new ]; then DC down «¦-v»; fi\nDC up -d", plan: needs review}
+      - {deploy.sh: "if echo $1 | grep -q new; then DC down «¦-v»; fi\nDC up -d", plan: needs review}
+      - {deploy.sh: "if [ -f .wipe ]; then DC down «¦-v»; fi\nDC up -d", plan: needs review}
+      - {deploy.sh: "if cmp -s a b; then DC down «¦-v»; else DC up -d; fi"}
+
+  questions:
+    volume:
+      - {deploy.sh: "read -p 'Erase all volumes? ' a\n[ $a = y ] || exit\nDC down «¦-v»\nDC up -d", plan: needs review}
+      - {Makefile: "up:\n«¦\t@echo 'All data will be lost.'\n\t@read a && [ $$a = y ]\n\tDC down -v\n»\tDC up -d", plan: needs review}
+      - {deploy.sh: "read -p 'Deploy now? ' a\n[ $a = y ] || exit\nDC down «¦-v»\nDC up -d", finds: KL974 -v}
+      - {deploy.sh: "read -p 'Delete the cache volume? ' a\n[ $a = y ] && docker volume rm shop_cache\nDC down «¦-v»\nDC up -d", finds: KL974 -v}
+      - {deploy.sh: "if [ -t 0 ]; then read -p 'Delete all data? ' a; fi\nDC down «¦-v»\nDC up -d", finds: KL974 -v}
+      - {deploy.sh: "«¦yes | ./ask.sh»\nDC up -d", ask.sh: "read -p 'Delete all data? ' a\nDC down -v", finds: KL974 -v}
+
+  claims:
+    pods:
+      - {up.sh: "«¦kubectl delete pvc -l app=kafka»\nkubectl apply -f k8s", finds: KL974 pvc}
+      - {up.sh: "«¦kubectl delete sts,pvc --all»\nkubectl apply -f k8s", finds: 'KL974 sts,pvc'}
+      - {up.sh: "kubectl scale sts kafka --replicas=0\n«¦kubectl delete pvc/data-kafka-0»\nkubectl scale sts kafka --replicas=1", finds: KL974 pvc/data-kafka-0}
+      - {up.sh: "«¦kubectl delete pvc -l app=web\nkubectl delete pvc data-web-0\nkubectl delete ns web»\nkubectl apply -f k8s"}
+      - {up.sh: "«¦[ $1 = new ] && kubectl delete pvc --all»\nkubectl apply -f k8s", plan: needs review}
+      - {off.sh: "kubectl delete -f k8s\n«¦kubectl delete pvc --all»"}
+
+  playbooks:
+    volume:
+      - site.yml: |-
+          - hosts: mq
+            tasks:
+              - docker_compose_v2: {project_src: /srv/shop, state: absent, remove_volumes: «false¦true»}
+              - docker_compose_v2: {project_src: /srv/shop}
+        finds: KL974 true
+      - site.yml: |-
+          - hosts: mq
+            tasks:
+              - when: wipe | bool
+                block:
+                  - docker_compose_v2: {project_src: /srv/shop, state: absent, remove_volumes: «false¦true»}
+              - docker_compose_v2: {project_src: /srv/shop}
+        plan: needs review
+      - site.yml: |-
+          - hosts: mq
+            tasks:
+              - docker_compose_v2: {project_src: /srv/site, state: absent, remove_volumes: «false¦true»}
+              - docker_compose_v2: {project_src: /srv/site}
+      - site.yml: |-
+          - hosts: mq
+            tasks:
+              - copy: {src: compose.yml, dest: '{{ folder }}'}
+              - docker_compose_v2: {project_src: '{{ folder }}', state: absent, remove_volumes: «false¦true»}
+              - docker_compose_v2: {project_src: '{{ folder }}'}
+        finds: KL974 true
+      - site.yml: |-
+          - hosts: mq
+            tasks:
+              - docker_compose_v2: {project_src: /srv/wiki, state: absent, remove_volumes: «false¦true»}
+              - docker_compose_v2: {project_src: /srv/wiki}
+      - off.yml: |-
+          - hosts: mq
+            tasks:
+              - docker_compose_v2: {project_src: /srv/shop, state: absent, remove_volumes: «false¦true»}
+
+  admin tools:
+    host:
+      - {topics.sh: "TOPICS mq.shop.internal:9092 --list\n«¦TOPICS mq.shop.internal:9092 --delete --topic a»", finds: KL974 --delete}
+      - {topics.sh: "«¦TOPICS mq.shop.internal:9092 --delete --topic a»", plan: needs review}
+      - {topics.sh: "for t in a «¦b»; do TOPICS mq.shop.internal:9092 --delete --topic $t; done", finds: KL974 --delete}
+      - {reset-topics.sh: "TOPICS mq.shop.internal:9092 --delete --topic «a¦b»", plan: needs review}
+      - {test.sh: "TOPICS mq.shop.internal:9092 --delete --topic «a¦b»", plan: needs review}
+      - {topics.sh: "TOPICS mq.other.internal:9092 --delete --topic «a¦b»", plan: needs review}
+      - {WORKFLOW: "«¦jobs:\n tidy:\n  runs-on: ubuntu-latest\n  steps:\n  - run: TOPICS mq.shop.internal:9092 --delete --topic a»", finds: KL974 --delete}
+      - {WORKFLOW: "«¦jobs:\n tidy:\n  runs-on: ubuntu-latest\n  steps:\n  - run: TOPICS localhost:9092 --delete --topic a»", plan: needs review}
+      - {topics.sh: "TOPICS mq.shop.internal:9092 --list\n«¦kafka-delete-records --bootstrap-server mq.shop.internal:9092 --offset-json-file o.json»", finds: KL974 kafka-delete-records}
+      - {topics.sh: "CONFIGS mq.shop.internal:9092 --topic a --add-config retention.ms=«9000¦1000»", finds: KL962 retention.ms=1000}
+      - {topics.sh: "CONFIGS mq.shop.internal:9092 --topic a --add-config retention.ms=«1000¦9000»", plan: needs review}
+      - {topics.sh: "CONFIGS mq.shop.internal:9092 --topic a --add-config segment.ms=1000«¦,retention.bytes=1000»", finds: KL962 retention.bytes=1000}
+      - {topics.sh: "CONFIGS mq.shop.internal:9092 --topic a «--add-config retention.ms=-1¦--delete-config retention.ms»", finds: KL962 retention.ms}
+      - {topics.sh: "CONFIGS mq.shop.internal:9092 --topic a --add-config cleanup.policy=«compact¦[compact,delete]»", finds: 'KL962 cleanup.policy=[compact,delete]'}
+      - {topics.sh: "CONFIGS mq.shop.internal:9092 --broker-defaults --add-config log.retention.ms=«9000¦1000»", finds: KL962 log.retention.ms=1000}
+      - {topics.sh: "TOPICS mq.shop.internal:9092 --list\n«¦TOPICS mq.shop.internal:9092 --create --topic a\nCONFIGS mq.shop.internal:9092 --topic a --add-config retention.ms=1000»", plan: needs review}
+      - {topics.sh: "TOPICS mq.shop.internal:9092 --create --topic a --config retention.ms=1000\n«¦CONFIGS mq.shop.internal:9092 --topic a --add-config retention.ms=9000»", plan: needs review}
+      - {acl.sh: "kafka-acls.sh --bootstrap-server mq.shop.internal:9092 «--list¦--remove» --topic a", plan: needs review}
+      - {acl.sh: "«¦# kraftlint: ignore[KL903] agreed\n»kafka-acls.sh --bootstrap-server mq.shop.internal:9092 «--list¦--remove» --topic a", plan: nothing to do}
+      - {acl.sh: "kafka-acls.sh --bootstrap-server mq.shop.internal:9092 «--remove¦--list» --topic a", plan: nothing to do}
+      - {ops.py: "run(['kafka-consumer-groups', '--group', 'a', '--reset-offsets', '«--dry-run¦--execute»'])", plan: needs review}
+      - {topics.sh: "TOPICS mq.shop.internal:9092 --list\n«¦TOPICS mq.shop.internal:9092 --create --topic a»", plan: nothing to do}
+      - {ops.py: "run(['systemctl', '«enable¦disable»', 'kafka-cluster'])", plan: nothing to do}
+      - {main.tf: "resource \"kafka_topic\" \"a\" {\n  config = {\n«    \"cleanup.policy\" = \"compact\"\n¦»  }\n}", plan: needs review}
+      - {main.tf: "resource \"aws_cloudwatch_log_group\" \"a\" {\n  retention_in_days = «7¦1»\n}", plan: nothing to do}
+      - {fix.sh: "sed «-n¦-ri» 's/a/b/p' $DIR/meta.properties", plan: needs review}
+      - {fix.sh: "sed -n 's/«a¦b»/b/p' $DIR/meta.properties", plan: nothing to do}
+    volume:
+      - {compose.override.yml: "services:\n  init: {image: 'apache/kafka:4.1.0', command: 'CONFIGS kafka:9094 --topic a --add-config retention.ms=${KEEP}'}", .env: KEEP=«9000¦1000», finds: KL962 retention.ms=}
+      - {compose.override.yml: "services:\n  init: {image: 'apache/kafka:4.1.0', command: 'CONFIGS kafka:9094 --topic a --add-config segment.ms=${KEEP}'}", .env: KEEP=«9000¦1000», plan: needs review}
+
+  start commands:
+    volume:
+      - compose.override.yml: |-
+          services:
+            prepare:
+              image: busybox:1.37
+              volumes: ['data:/d']
+              command: [sh, -c, '«true¦[ -f /d/.v2 ] || { rm -rf /d/*; touch /d/.v2; }»']
+        finds: KL974 rm -rf /d/*
+      - compose.override.yml: |-
+          services:
+            prepare:
+              image: busybox:1.37
+              volumes: ['data:/d']
+              command: [sh, -c, 'if [ ! -e /d/.v«1¦2» ]; then rm -rf /d/*; date > /d/.v«1¦2»; fi']
+        finds: KL974 rm -rf /d/*
+      - compose.override.yml: |-
+          services:
+            prepare:
+              image: busybox:1.37
+              volumes: ['data:/d']
+              command: [sh, -c, '«¦[ -f /d/.v2 ] || rm -rf /d/*; »touch /d/.v2']
+        plan: needs review
+      - compose.override.yml: |-
+          services:
+            prepare:
+              image: busybox:1.37
+              volumes: ['data:/d']
+              command: [sh, -c, '«true¦[ -f /d/meta.properties ] || rm -rf /d/*»']
+        plan: needs review
+      - compose.override.yml: |-
+          services:
+            prepare:
+              image: busybox:1.37
+              volumes: ['data:/d']
+              command: [sh, -c, '«true¦sed -Ei s/1/2/ /d/meta.properties»']
+        plan: needs review
+    docker run:
+      - run.sh: |-
+          cd /srv/«shop¦store»
+          docker run -d -v $PWD/mq:/data -e KAFKA_LOG_DIRS=/data -e KAFKA_NODE_ID=1 -e KAFKA_PROCESS_ROLES=broker,controller \
+            -e KAFKA_CONTROLLER_QUORUM_VOTERS=1@localhost:9093 -e KAFKA_CONTROLLER_LISTENER_NAMES=CONTROLLER \
+            -e KAFKA_LISTENERS=PLAINTEXT://:9092,CONTROLLER://:9093 -e KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1 apache/kafka:4.1.0
+        plan: needs review
 
   other containers:
     overlay:
       - {run.sh: "«¦DC -f compose.yml -f compose.ci.yml down -v\nDC -f compose.yml -f compose.ci.yml up -d»"}
       - {run.sh: "DC -f compose.yml -f compose.ci.yml down\n«¦docker volume prune -af»\nDC -f compose.yml -f compose.ci.yml up -d"}
       - {deploy.sh: "DC up -d\n«¦DC -f compose.yml -f compose.ci.yml exec kafka TOPICS localhost:9092 --delete --topic a»", run.sh: DC -f compose.yml -f compose.ci.yml up -d}
-      - {up.sh: "«¦DC -f compose.yml -f compose.ci.yml down -v\nDC up -d»", run.sh: DC -f compose.yml -f compose.ci.yml up -d}
-      - {up.sh: "«¦DC down -v\nDC up -d»", finds: KL974 -v}
+      - {.gitlab-ci.yml: "«¦ship:\n  script: [DC -f compose.yml -f compose.ci.yml down -v, DC up -d]»", run.sh: DC -f compose.yml -f compose.ci.yml up -d}
+      - {.gitlab-ci.yml: "«¦ship:\n  script: [DC down -v, DC up -d]»", finds: KL974 -v}
     volume:
       - {up.sh: "«¦DC down -v \"$SERVICE\"\nDC up -d»"}
-      - {restart.sh: "«¦DC down -v \"$@\"\nDC up -d \"$@\"»", finds: KL974 -v}
+      - {restart.sh: "«true¦DC down -v \"$@\"\nDC up -d \"$@\"»", finds: KL974 -v}
       - {restart.sh: "«¦[ $# -gt 0 ] || exit 1\nDC down -v \"$@\"\nDC up -d»"}
       - {Makefile: "«¦web:\n\tDC down -v $@\n\tDC up -d»"}
       - {up.sh: "DC down «¦-v» $OPTIONS\nDC up -d", finds: KL974 -v}

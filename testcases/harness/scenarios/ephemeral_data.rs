@@ -35,6 +35,9 @@ metadata: {name: all, labels: {strimzi.io/cluster: bus}}
 spec: {replicas: 3, roles: [controller, broker], storage: {type: ephemeral}}
 ";
 
+/// Writes the files of a cluster with a release into a folder.
+type WriteCluster = fn(&Path, &str);
+
 const UPGRADE: [&str; 4] = ["changes", "--before", "before", "after"];
 
 pub(super) fn trials() -> Vec<Trial> {
@@ -42,6 +45,9 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("ephemeral_data::a restart on several hosts fails", restart_on_hosts),
         trial("ephemeral_data::a restart of several pods fails", restart_of_pods),
         trial("ephemeral_data::a restart on one machine is announced", restart_on_one_machine),
+        trial("ephemeral_data::whether the data matters", whether_data_matters),
+        trial("ephemeral_data::a volume in memory", volume_in_memory),
+        trial("ephemeral_data::partitions that were unknown", unknown_partitions),
         trial("ephemeral_data::the name of a cluster on several hosts", names_on_hosts),
         trial("ephemeral_data::the names in the files", names_in_files),
         trial("ephemeral_data::the name of a cluster on one machine", name_on_one_machine),
@@ -71,7 +77,7 @@ fn write_node_pool(folder: &Path, release: &str) {
     run::write(folder, "kafka.yaml", STRIMZI.replace("4.1.0", release));
 }
 
-fn upgrade(write: fn(&Path, &str), options: &[&str]) -> run::Ran {
+fn upgrade(write: WriteCluster, options: &[&str]) -> run::Ran {
     let folder = scratch::new_folder();
     write(&folder.path().join("before"), "4.1.0");
     write(&folder.path().join("after"), "4.1.1");
@@ -101,6 +107,48 @@ fn restart_on_one_machine(c: &mut Complaints) {
     c.has(&upgrade(write_one_machine, &["--brief"]).out, &["will be erased"]);
 }
 
+fn whether_data_matters(c: &mut Complaints) {
+    let rows: [(WriteCluster, &[&str], bool); 7] = [
+        (write_node_pool, &["--deployment", "dev"], false),
+        (write_hosts, &["--deployment", "dev"], false),
+        (write_one_machine, &["--deployment", "prod"], true),
+        (|folder, release| write_one_machine(&folder.join("prod"), release), &[], true),
+        (|folder, release| write_one_machine(&folder.join("prod-sim"), release), &[], false),
+        (|folder, release| write_hosts(&folder.join("prod"), release), &["--deployment", "dev"], true),
+        (|folder, release| write_hosts(&folder.join("staging"), release), &[], true),
+    ];
+    for (row, (write, options, matters)) in rows.into_iter().enumerate() {
+        let ran = upgrade(write, options);
+        c.equal(&format!("exit code in row {row}"), &i32::from(matters), &ran.code);
+        c.has(&ran.out, &[if matters { "warning[KL974]" } else { "will be erased" }]);
+    }
+}
+
+fn volume_in_memory(c: &mut Complaints) {
+    let write: WriteCluster = |folder, release| {
+        let compose = format!(
+            "services:\n  bus: {{image: 'apache/kafka:{release}', volumes: ['data:/tmp']}}\n\
+             volumes:\n  data: {{driver_opts: {{type: tmpfs, device: tmpfs}}}}"
+        );
+        run::write(folder, "compose.yml", compose);
+    };
+    c.has(&upgrade(write, &[]).out, &["will be erased"]);
+    c.has(&upgrade(write, &["--deployment", "prod"]).out, &["warning[KL974]"]);
+}
+
+fn unknown_partitions(c: &mut Complaints) {
+    const TOPIC: &str = "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\n\
+        metadata: {name: scans, labels: {strimzi.io/cluster: bus}}\nspec:\n  replicas: 3\n  partitions: ";
+    for (old, needs_review) in [("${COUNT}", true), ("1", false)] {
+        let folder = scratch::new_folder();
+        for (side, partitions) in [("before", old), ("after", "2")] {
+            write_node_pool(&folder.path().join(side), "4.1.0");
+            run::write(&folder.path().join(side), "topic.yaml", format!("{TOPIC}{partitions}\n"));
+        }
+        c.equal(old, &needs_review, &run::run(folder.path(), &UPGRADE).out.contains("needs review"));
+    }
+}
+
 /// The severity of `code`, or an empty string if it is not reported, and its help text.
 fn finding(folder: &Path, code: &str, options: &[&str]) -> (String, String) {
     let report = run::json(&run::run(folder, &[&["--format", "json"], options].concat()));
@@ -119,6 +167,7 @@ fn names_on_hosts(c: &mut Complaints) {
         ("products", "info"),
         ("examples/prod", "info"),
         ("production-ready", "info"),
+        ("production-simulation", "info"),
     ];
     for (name, expected) in names {
         let folder = scratch::new_folder();

@@ -42,15 +42,17 @@ impl BranchFinder {
             if let Some(previous) = previous_command
                 && let Some(branch) = branches.last().filter(|branch| branch.name.is_none())
             {
-                let previous_branches = script::branches_of(previous);
-                let is_automatic = match previous_branches.get(branches.len() - 1) {
+                let key = digest((script_digest, branch.number));
+                match script::branches_of(previous).get(branches.len() - 1) {
+                    None if decides_by_itself(sources, previous) => automatic.insert(key),
+                    // In `git diff --quiet && [ "$1" = new ] && …`, the second test opens no branch of its own.
+                    Some(_) if script::is_test_command(previous) => automatic.remove(&key),
                     // An `else` is like its `then`.
-                    Some(sibling) => automatic.contains(&digest((script_digest, sibling.number))),
-                    None => decides_by_itself(sources, previous),
+                    Some(sibling) if automatic.contains(&digest((script_digest, sibling.number))) => {
+                        automatic.insert(key)
+                    }
+                    _ => false,
                 };
-                if is_automatic {
-                    automatic.insert(digest((script_digest, branch.number)));
-                }
             }
 
             // A branch that exits remains a condition, because the commands after it do not run together with it.

@@ -64,7 +64,7 @@ impl RoutineCatalog {
 
         for (candidate, file) in candidates {
             if candidate.role == Role::Yaml
-                && let Some(playbook) = playbooks::read(reader, *file)
+                && let Some(playbook) = playbooks::read(reader, model, *file)
             {
                 self.add_file(&reader.sources, vec![playbook], EnclosingFile::Script);
                 continue;

@@ -7,11 +7,12 @@ use crate::shared::search::variable_references::replace_template_tags_with_holes
 use crate::shared::shell::routines::{Routine, RoutinePurpose, RoutineStep, ShellSession};
 use crate::shared::yaml::yaml_fields::{all_nodes, node_at_path};
 use crate::shared::yaml::yaml_parts::mapping_pairs;
+use kraftlint_model::Platform;
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::yaml::NodeId;
 
 /// Returns the tasks of `file` that run Compose as one routine, or `None` if it has none.
-pub(super) fn read(reader: &Reader<'_>, file: FileId) -> Option<Routine> {
+pub(super) fn read(reader: &Reader<'_>, model: &Model, file: FileId) -> Option<Routine> {
     if !reader.mentions(file, &["docker_compose"]) {
         return None;
     }
@@ -21,14 +22,24 @@ pub(super) fn read(reader: &Reader<'_>, file: FileId) -> Option<Routine> {
     let conditions =
         Vec::from_iter(all_nodes(tree).filter_map(|block| Some((tree.span(block), condition(tree, block)?))));
 
+    let host_folder = |options: NodeId| tree.str(node_at_path(tree, options, &["project_src"])?);
+    // A playbook that copies the files, and runs only one project, may give its folder any name.
+    let runs_own_copy = distinct(modules.iter().map(|(_, options)| host_folder(*options))).len() == 1
+        && reader.mentions(file, &["compose.y", "git:", "synchronize:"]);
+
     let mut shells = Vec::new();
     for (key, options) in modules {
-        let folder = node_at_path(tree, options, &["project_src"]).and_then(|folder| tree.text(folder));
-        let Some(folder) = folder else { continue };
+        let named_project = host_folder(options)
+            .and_then(|folder| project_named(model, path::file_name(folder.trim_end_matches('/'))));
+        let folder = match named_project {
+            Some(project) => path::relative(&project.folder, path::parent(reader.sources.name(file))),
+            None if runs_own_copy => String::new(),
+            None => continue,
+        };
         let around = conditions.iter().filter(|(block, _)| block.contains(tree.span(key)));
         shells.push(ShellSession {
             origin: CommandOrigin::Task,
-            folder: replace_template_tags_with_holes(&folder).to_string(),
+            folder,
             conditions: around.map(|(_, condition)| Rc::clone(condition)).collect(),
             is_remote: true,
             is_test: false,
@@ -37,6 +48,13 @@ pub(super) fn read(reader: &Reader<'_>, file: FileId) -> Option<Routine> {
     }
     (!shells.is_empty())
         .then(|| Routine { shells, ..Routine::new(&reader.sources, file, "", RoutinePurpose::Unknown) })
+}
+
+/// Returns the Compose project that has this name, or is in a folder with this name.
+fn project_named<'m>(model: &'m Model, name: &str) -> Option<&'m Deployment> {
+    let mut projects =
+        model.deployments.iter().filter(|project| matches!(project.platform, Platform::Compose));
+    projects.find(|project| project.name.as_deref() == Some(name) || path::file_name(&project.folder) == name)
 }
 
 /// Returns the key and the options of a module such as `community.docker.docker_compose_v2`, if `task` calls one.

@@ -194,7 +194,8 @@ impl RoutineCall {
 }
 
 /// Returns the span to report for a word. For `"$@"` in a function or a wrapper script, that is the caller's argument.
+/// The words of a container's command only have the spans of their texts.
 pub(super) fn span_to_report(sources: &Sources, word: &script::ShellWord) -> Span {
     let is_forwarded = contains_any(&sources.text(word.span), &["$@", "${@", "$*"]);
-    if is_forwarded { word.text.slice().span() } else { word.span }
+    if is_forwarded || word.span.range().is_empty() { word.text.slice().span() } else { word.span }
 }
