@@ -41,9 +41,8 @@ pub(super) fn read(reader: &Reader<'_>, model: &Model, file: FileId) -> Option<R
             origin: CommandOrigin::Task,
             folder,
             conditions: around.map(|(_, condition)| Rc::clone(condition)).collect(),
-            is_remote: true,
-            is_test: false,
             steps: vec![RoutineStep::from_script(script::parse_argv(&command_words(tree, key, options)))],
+            ..ShellSession::default()
         });
     }
     (!shells.is_empty())
