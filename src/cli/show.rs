@@ -13,7 +13,8 @@ use crate::output::show::ShowRequest;
 use kraftlint_checks::join_names;
 use kraftlint_checks::report::Report;
 use kraftlint_checks::settings::Detail;
-use kraftlint_model::Model;
+use kraftlint_model::compose::stage::{BASE_ONLY_STAGE, StageKind, name_in_stage};
+use kraftlint_model::{Model, Node};
 use kraftlint_reading::compose;
 use kraftlint_reading::source::{Glob, Sources};
 
@@ -36,7 +37,8 @@ pub(super) fn run(args: &ShowArgs) -> Result<Outcome, CommandError> {
         )));
     }
 
-    let selected = args.node.as_ref().map(|name| select_nodes(name, &report, &model)).transpose()?;
+    let selected =
+        args.node.as_ref().map(|name| select_nodes(name, args.format, &report, &model)).transpose()?;
     // The text format starts with the checks of the whole cluster, so it needs all nodes and filters them itself.
     if let Some(selected) = &selected
         && args.format != ShowFormat::Text
@@ -69,7 +71,12 @@ pub(super) fn run(args: &ShowArgs) -> Result<Outcome, CommandError> {
 /// Returns the long names of the nodes that `--node NAME` selects. Fails if there are nodes but none matches.
 ///
 /// An exact long name takes precedence. Otherwise `name` may be a pattern, a short name or the name of a workload.
-fn select_nodes(name: &str, report: &Report, model: &Model) -> Result<HashSet<String>, CommandError> {
+fn select_nodes(
+    name: &str,
+    format: ShowFormat,
+    report: &Report,
+    model: &Model,
+) -> Result<HashSet<String>, CommandError> {
     let glob = Glob::new(name).map_err(|reason| CommandError(format!("--node: `{name}`: {reason}")))?;
     let is_long_name = report.nodes().any(|node| node.name == name);
     let alias_matches = nodes_with_matching_alias(name, &glob, report, model);
@@ -78,7 +85,10 @@ fn select_nodes(name: &str, report: &Report, model: &Model) -> Result<HashSet<St
     for node in report.nodes() {
         let is_match = if is_long_name {
             // `mq/kafka1` also selects `mq/prod/kafka1`, which is the same service started with another override file.
-            node.name == name || model.compose.stages.name_without_stage(&node.name).as_deref() == Some(name)
+            // A property file only holds one node, though.
+            let is_in_other_stage =
+                model.compose.stages.name_without_stage(&node.name).as_deref() == Some(name);
+            node.name == name || (is_in_other_stage && format != ShowFormat::Properties)
         } else {
             glob.matches(&node.name) || alias_matches.contains(node.name.as_str())
         };
@@ -92,7 +102,7 @@ fn select_nodes(name: &str, report: &Report, model: &Model) -> Result<HashSet<St
     Ok(selected)
 }
 
-/// Returns the long names of the nodes whose workload or short name is `name`, or whose name without its stage
+/// Returns the long names of the nodes whose workload, short name or former name is `name`, or whose name without its stage
 /// (`mq/kafka1` for `mq/prod/kafka1`) matches `glob`.
 fn nodes_with_matching_alias<'a>(
     name: &str,
@@ -103,6 +113,7 @@ fn nodes_with_matching_alias<'a>(
     let mut matches = HashSet::new();
     for node in &model.nodes {
         if model.workload_name(node) == name
+            || former_name(node, model).as_deref() == Some(name)
             || model.compose.stages.name_without_stage(&node.name).is_some_and(|alias| glob.matches(&alias))
         {
             matches.insert(node.name.as_str());
@@ -114,6 +125,17 @@ fn nodes_with_matching_alias<'a>(
         matches.extend(long_names.filter(|long_name| short_names.get(long_name) == name));
     }
     matches
+}
+
+/// Returns the name that another release of kraftlint gave the node, such as `base/kafka1` in a base without its overlay.
+fn former_name(node: &Node, model: &Model) -> Option<String> {
+    let is_assumed = model.stage_of(node.process).is_some_and(|stage| stage.kind == StageKind::Assumed);
+    let stage = if is_assumed {
+        BASE_ONLY_STAGE
+    } else {
+        model.compose.stages.former_stages_of(node.process).first()?
+    };
+    Some(name_in_stage(&node.name, stage))
 }
 
 /// Reduces `report` to `nodes`: removes the other nodes, all clients and tools, and the clusters that become empty.

@@ -199,6 +199,7 @@ impl<'r> ClusterPlan<'r> {
         let mut unknown = nodes.doubts();
         unknown.extend(tls_trust::doubt(&nodes));
         unknown.extend(doubt_about_external_brokers(change));
+        unknown.extend(project::doubt_about_first_production_overlay(change, new.model));
         // A refused change stays refused, whatever the remaining differences do.
         if !rollout.is_refused() {
             unknown.extend(nodes.doubt_about_unevaluated_keys());

@@ -1,11 +1,13 @@
-//! Compares the name of a node's Compose project.
+//! Compares a node's Compose project, above all its name.
 //!
 //! Compose prefixes volume names with the project name, so a renamed project starts with empty volumes. If the files
 //! do not state the name, kraftlint guesses it from the folder.
 
 use super::difference::DifferenceKind;
 use super::node_differences::NodeDifferences;
+use kraftlint_model::Model;
 use kraftlint_model::compose::project_name::ProjectName;
+use kraftlint_model::diff::change::ClusterChange;
 use kraftlint_model::diff::effective::EffectiveValue;
 use kraftlint_model::diff::subject::InputSubject;
 
@@ -13,6 +15,21 @@ const PROJECT_MAY_CHANGE: &str = "the Compose project's name may change, in whic
     its data; check the name with `docker compose ls` on each host";
 const VOLUME_MAY_CHANGE: &str = "the data volume's name may change, in which case a node starts without its \
     data; check the name with `docker volume ls` on each host";
+
+const FIRST_IN_PRODUCTION: &str = "it counts as a new cluster, because each earlier command adds another overlay \
+    to the base; if the base already runs on the production host, check that the new overlay keeps its volumes, \
+    node ids, cluster id and retention";
+
+/// Returns a doubt if the cluster comes from a first production overlay, which was not compared with its base.
+pub(super) fn doubt_about_first_production_overlay(
+    change: &ClusterChange<'_>,
+    model: &Model,
+) -> Option<String> {
+    let mut processes = change.nodes.iter().filter_map(|node| node.after?.process);
+    let is_first =
+        processes.any(|process| model.compose.stages.first_in_production.contains(&process.deployment));
+    is_first.then(|| FIRST_IN_PRODUCTION.to_owned())
+}
 
 /// Records a changed project name in `pair`, and adds a doubt if only a guess says that the data keeps its place.
 pub(super) fn compare(pair: &mut NodeDifferences<'_, '_>) {

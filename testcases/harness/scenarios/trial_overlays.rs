@@ -45,19 +45,30 @@ const OWN_VOLUME: &str = "services:\n  oak:\n    volumes: ['second:/var/lib/kafk
 
 const HEAP: &str = "services:\n  oak:\n    environment: {KAFKA_HEAP_OPTS: -Xmx2g}\n";
 const WORKFLOW: &str = ".github/workflows/main.yml";
+const DOTENV: (&str, &str) = (".env", "COMPOSE_FILE=compose.yml:compose.dev.yml");
+const DEV_COMMAND: (&str, &str) = ("up.sh", "DC -f compose.yml -f compose.dev.yml up -d");
+
+/// A setting that Kafka does not know, as a further line of [`BASE`].
+const TYPO: &str = "      KAFKA_NUM_PARTITONS: 3\n";
 
 /// Files with `DC` for `docker compose`.
 type Files<'f> = &'f [(&'f str, &'f str)];
 
 /// The path of a base, and the files beside it, with which the base is checked without the overlay [`HIDING`].
-const CHECKED: [(&str, Files<'_>); 16] = [
+const CHECKED: [(&str, Files<'_>); 19] = [
     ("compose.yml", &[("compose.ci.yml", HIDING)]),
     ("compose.yml", &[("compose.debug.yml", HIDING)]),
     ("compose.yml", &[("compose.dev.yml", HIDING), ("compose.staging.yml", HIDING)]),
     ("compose.yml", &[("compose.local.yml", HIDING), ("compose.jvm.yml", HEAP)]),
     ("compose.yml", &[("compose.e2e.yml", HIDING), ("compose.prod.yml", HEAP)]),
     ("compose.yml", &[("compose.dev.yml", HIDING), ("up.sh", "DC -f compose.yml -f compose.dev.yml up -d")]),
-    ("compose.yml", &[("compose.dev.yml", HIDING), (".env", "COMPOSE_FILE=compose.yml:compose.dev.yml")]),
+    ("compose.yml", &[("compose.dev.yml", HIDING), DOTENV, ("README.md", "Run `DC -f compose.yml up -d`.")]),
+    ("compose.yml", &[("compose.dev.yml", HIDING), DOTENV, ("tests/run.sh", "DC -f compose.yml up -d")]),
+    ("compose.yml", &[("compose.dev.yml", HIDING), DOTENV, ("compose.server.yml", HEAP)]),
+    (
+        "prod/compose.yml",
+        &[("dev/compose.yml", HIDING), ("dev/.env", "COMPOSE_FILE=../prod/compose.yml:compose.yml")],
+    ),
     (
         "compose.yml",
         &[
@@ -79,7 +90,9 @@ const CHECKED: [(&str, Files<'_>); 16] = [
 ];
 
 /// With these, nothing shows that the base runs by itself.
-const NOT_CHECKED: [(&str, Files<'_>); 6] = [
+const NOT_CHECKED: [(&str, Files<'_>); 8] = [
+    ("compose.yml", &[("compose.dev.yml", HIDING), DOTENV]),
+    ("compose.yml", &[("compose.dev.yml", HIDING), DOTENV, ("up.sh", "DC up -d")]),
     ("compose.yml", &[("compose.override.yml", HIDING), ("compose.ci.yml", HIDING)]),
     ("compose.yml", &[("compose.prod.yml", HIDING), ("compose.dev.yml", HIDING)]),
     ("mq/compose.yml", &[("prod/compose.yml", HIDING), ("dev/compose.yml", HIDING)]),
@@ -106,6 +119,14 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("trial_overlays::a known fault reaches the base", spreads),
         trial("trial_overlays::settings know the base by its former name", former_name),
         trial("trial_overlays::one for another machine is deleted", deleted_on_machine),
+        trial("trial_overlays::COMPOSE_FILE gains an overlay for production", dotenv_gains_production),
+        trial("trial_overlays::the first overlay for production", first_production_overlay),
+        trial("trial_overlays::one becomes the override file", becomes_override),
+        trial("trial_overlays::a finding of the assumed base names [[project]]", names_project),
+        trial("trial_overlays::an exact name selects its node", exact_names),
+        trial("trial_overlays::what all overlays ignore is ignored for the base", ignored_in_all_overlays),
+        trial("trial_overlays::a deletion is accepted for all overlays", deleted_in_all_overlays),
+        trial("trial_overlays::saved files fill in the base and its overlay", saved_files),
     ]
 }
 
@@ -115,21 +136,29 @@ fn write(folder: &TempDir, below: &str, files: Files<'_>) {
     }
 }
 
-/// The errors and warnings, as in `warning[KL401]`.
-fn serious(files: Files<'_>) -> String {
+fn run_on(files: Files<'_>, args: &[&str]) -> run::Ran {
     let folder = scratch::new_folder();
     write(&folder, "", files);
-    let out = run::run(folder.path(), &["--format", "concise"]).out;
+    run::run(folder.path(), args)
+}
+
+fn plan(before: Files<'_>, after: Files<'_>) -> run::Ran {
+    let folder = scratch::new_folder();
+    write(&folder, "before", before);
+    write(&folder, "after", after);
+    run::run(folder.path(), &["changes", "--before", "before", "after"])
+}
+
+/// The errors and warnings, as in `warning[KL401]`.
+fn serious(files: Files<'_>) -> String {
+    let out = run_on(files, &["--format", "concise"]).out;
     let codes = out.split(' ').filter(|word| word.starts_with("error[") || word.starts_with("warning["));
     Vec::from_iter(codes).join(" ")
 }
 
 /// Checks that the plan fails with exactly this `rule`, or passes if there is none.
 fn expect_plan(before: Files<'_>, after: Files<'_>, rule: Option<&str>, c: &mut Complaints) {
-    let folder = scratch::new_folder();
-    write(&folder, "before", before);
-    write(&folder, "after", after);
-    let ran = run::run(folder.path(), &["changes", "--before", "before", "after"]);
+    let ran = plan(before, after);
     let is_right = match rule {
         Some(rule) => ran.code == 1 && ran.out.contains(&format!("[{rule}]")),
         None => ran.code == 0,
@@ -226,7 +255,7 @@ fn added_or_deleted(c: &mut Complaints) {
     let with_dev_command: Files<'_> =
         &[("compose.dev.yml", OWN_VOLUME), ("up.sh", "DC -f compose.yml -f compose.dev.yml up -d")];
     // The base has a warning, which the overlay inherits.
-    let base = format!("{BASE}      KAFKA_NUM_PARTITONS: 3\n");
+    let base = format!("{BASE}{TYPO}");
     let rows: [(&str, Files<'_>, (&str, &str)); 8] = [
         ("prod/compose.yml", &[], ("dev/compose.yml", HIDING)),
         ("prod/compose.yml", &[("dev/compose.yml", HEAP)], ("ci/compose.yml", HIDING)),
@@ -398,5 +427,114 @@ fn deleted_on_machine(c: &mut Complaints) {
         let both = format!("{up}debug:\n\t{deleted} compose -f compose.yml -f compose.debug.yml up -d");
         let before = [("compose.yml", BASE), ("compose.debug.yml", HEAP), ("Makefile", &both)];
         expect_plan(&before, &[("compose.yml", BASE), ("Makefile", &up)], rule, c);
+    }
+}
+
+fn dotenv_gains_production(c: &mut Complaints) {
+    for (overlay, rule) in [(OWN_VOLUME, Some("KL952")), (HEAP, None)] {
+        let files = [("compose.yml", BASE), ("compose.prod.yml", overlay)];
+        let alone = with(".env", "COMPOSE_FILE=compose.yml", &files);
+        expect_both_ways(&alone, &with(".env", "COMPOSE_FILE=compose.yml:compose.prod.yml", &files), rule, c);
+    }
+}
+
+fn first_production_overlay(c: &mut Complaints) {
+    let dev = [("compose.yml", BASE), ("compose.dev.yml", HEAP)];
+    let prod = ("compose.prod.yml", OWN_VOLUME);
+    let before = [&dev[..], &[DEV_COMMAND]].concat();
+    let deploy = ("deploy.sh", "DC -f compose.yml -f compose.prod.yml up -d");
+    for added in [&[prod][..], &[prod, deploy]] {
+        let ran = plan(&before, &[&before, added].concat());
+        c.equal("exit code", &0, &ran.code);
+        c.has(&ran.out, &["counts as a new cluster"]);
+    }
+
+    // The existing command moves to the new overlay.
+    expect_plan(&before, &[&dev[..], &[prod, ("up.sh", deploy.1)]].concat(), Some("KL952"), c);
+
+    let may_run_alone: [Files<'_>; 3] =
+        [&[], &[(".env.example", DOTENV.1)], &[("up.sh", "DC -f compose.yml -f compose.dev.yml logs")]];
+    for commands in may_run_alone {
+        let before = [&dev, commands].concat();
+        expect_plan(&before, &with(prod.0, prod.1, &before), Some("KL952"), c);
+    }
+}
+
+fn becomes_override(c: &mut Complaints) {
+    let before = [("compose.yml", BASE), ("compose.dev.yml", OWN_VOLUME), DEV_COMMAND];
+    let after = [("compose.yml", BASE), ("compose.override.yml", OWN_VOLUME)];
+    let ran = plan(&before, &after);
+    c.equal("exit code", &0, &ran.code);
+    c.lacks(&ran.out, &["Retire", "Must restart"]);
+    // Without the command, a plain `up` may have started the base, and now gets the other volume.
+    expect_plan(&before[..2], &after, Some("KL952"), c);
+}
+
+fn names_project(c: &mut Complaints) {
+    let base = format!("{BASE}{SHOP}");
+    let files = [("compose.yml", base.as_str()), ("compose.dev.yml", HIDING)];
+    c.has(&run_on(&files, &[]).out, &["[KL401]", "[[project]]"]);
+    let settings = "[[project]]\nfiles = ['compose.yml', 'compose.dev.yml']";
+    c.equal("after the advice", &0, &run_on(&with("kraftlint.toml", settings, &files), &[]).code);
+    c.lacks(&run_on(&[files[0], ("compose.dev.yml", HEAP)], &[]).out, &["[[project]]"]);
+
+    let plan_with = |overlay| {
+        let others = [("compose.dev.yml", overlay)];
+        plan(&with("compose.yml", BASE, &others), &with("compose.yml", &moved(BASE), &others)).out
+    };
+    c.has(&plan_with(HIDING), &["[KL952]", "[[project]]"]);
+    c.lacks(&plan_with(HEAP), &["[[project]]"]);
+}
+
+fn exact_names(c: &mut Complaints) {
+    let files = [("compose.yml", BASE), ("compose.dev.yml", HIDING)];
+    for (name, has_overlay) in [("oak", false), ("base/oak", false), ("dev/oak", true)] {
+        let ran = run_on(&files, &["show", "--format", "properties", "--node", name]);
+        c.equal(name, &(0, has_overlay), &(ran.code, ran.out.contains("message.max.bytes")));
+    }
+}
+
+fn ignored_in_all_overlays(c: &mut Complaints) {
+    let base = format!("{BASE}{TYPO}");
+    let one = [("compose.yml", base.as_str()), ("compose.dev.yml", HEAP)];
+    let two = with("compose.ci.yml", HIDING, &one);
+    let only_dev = "[per-node-ignores]\n'dev/oak' = ['KL501']";
+    let both = format!("{only_dev}\n'ci/oak' = ['KL501']");
+    c.lacks(&serious(&with("kraftlint.toml", &both, &two)), &["KL501"]);
+    c.has(&serious(&with("kraftlint.toml", only_dev, &two)), &["KL501"]);
+    c.has(&serious(&with("kraftlint.toml", only_dev, &one)), &["KL501"]);
+    c.lacks(&serious(&[one[0], one[1], DOTENV, ("kraftlint.toml", only_dev)]), &["KL501"]);
+}
+
+fn deleted_in_all_overlays(c: &mut Complaints) {
+    let other = BASE.replace("wood", "field").replace("oak", "rye");
+    let kept = [("field/compose.yml", other.as_str())];
+    let deleted = [("mq/compose.yml", BASE), ("mq/compose.dev.yml", HEAP), ("mq/compose.staging.yml", HEAP)];
+    let only_dev = "KL970 mq/dev/oak: unused";
+    let both = format!("{only_dev}\nKL970 mq/staging/oak: unused");
+    for (deleted, accepted, rule) in [
+        (&deleted[..], both.as_str(), None),
+        (&deleted, only_dev, Some("KL970")),
+        (&deleted[..2], only_dev, Some("KL970")),
+    ] {
+        expect_plan(&[&kept, deleted].concat(), &with(".kraftlint-deletions", accepted, &kept), rule, c);
+    }
+}
+
+fn saved_files(c: &mut Complaints) {
+    let base = BASE.replace("1@oak:9093", "${VOTERS}");
+    let saved = "node.id=1\nprocess.roles=broker,controller\ncontroller.quorum.voters=1@oak:9093\n\
+                 controller.listener.names=CONTROLLER\nlisteners=PLAINTEXT://:9092,CONTROLLER://:9093\n";
+    let saved_with_overlay = format!("{saved}message.max.bytes=7000000");
+    let larger = "services:\n  oak:\n    environment: {KAFKA_MESSAGE_MAX_BYTES: 7000000}";
+    // The last copy is from the base, and says nothing about an overlay that differs from it.
+    for (overlay, saved, code) in [(HEAP, saved, 0), (larger, &saved_with_overlay, 0), (larger, saved, 1)] {
+        let files = [
+            ("compose.yml", base.as_str()),
+            ("compose.dev.yml", overlay),
+            ("kraftlint-nodes/oak/server.properties", saved),
+        ];
+        let ran = run_on(&files, &["--strict"]);
+        c.check(ran.code == code, || format!("{overlay}: {}", ran.out));
     }
 }

@@ -7,7 +7,7 @@ use super::checklist::results::FoundingResults;
 use super::dispatch::{self, CheckResults};
 use super::passes::assess::{AssessmentResults, assess};
 use super::passes::consequences::{self, garbled};
-use super::passes::severity_by_doubt::{plain_starts, provisional};
+use super::passes::severity_by_doubt::{plain_starts, provisional, stages};
 use super::passes::{deletions, dotenv_placeholders, harmless, severity_by_doubt, skipped_dotenv, worsened};
 use super::report::passed_secrets::hide_passed_secrets;
 use super::report::variants::other_clusters::needs::collect_needed_changes;
@@ -213,6 +213,7 @@ impl<'r> Run<'r> {
     fn into_revision(mut self, mut health: ProblemCounts) -> Revision {
         let cx = Context::new(&self.loaded, self.settings);
         health.plain_start_codes = plain_starts::keep_unique_problems(&mut self.findings, &cx);
+        stages::explain_assumed_bases(&mut self.findings, &cx);
         if self.settings.run.is_compared {
             health.problems = worsened::tracked_problems(&self.findings, &cx);
         }

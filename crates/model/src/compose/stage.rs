@@ -1,6 +1,7 @@
 //! *Stages*: Compose projects that start the same nodes in different ways, such as a base file with the overlay for prod or for
 //! staging.
 
+use crate::ProcessRef;
 use crate::deployments::instance::Workload;
 use crate::table::{ClusterRef, DeploymentRef};
 use kraftlint_reading::compose::{ComposeStarts, StartEvidence};
@@ -10,6 +11,11 @@ use kraftlint_reading::source::{FileId, Span, path};
 /// The name of the stage that starts a base file without its only overlay, when that start is a guess. The nodes of the stage with the
 /// overlay then get no prefix.
 pub const BASE_ONLY_STAGE: &str = "base";
+
+/// Returns the name that a node without a stage has in `stage`: `mq/dev/kafka1` for `mq/kafka1`.
+pub fn name_in_stage(name: &str, stage: &str) -> String {
+    path::child(&path::child(path::parent(name), stage), path::file_name(name))
+}
 
 /// One of several ways to start the same nodes.
 #[derive(Debug, Clone)]
@@ -74,6 +80,8 @@ pub struct RecordedStart {
     pub reads_env_file: bool,
     /// Whether the project is only [assumed](StageKind::Assumed) to run.
     pub is_assumed: bool,
+    /// Whether there are commands that start the base, and each of them adds an overlay.
+    pub always_has_overlay: bool,
 }
 
 /// The profiles and services that are enabled together, in addition to the services without a profile.
@@ -125,9 +133,14 @@ pub struct Stages {
     pub recorded_starts: Vec<(DeploymentRef, RecordedStart)>,
     /// The project in the earlier revision that each project continues. Several projects may continue the same one.
     pub earlier_projects: HashMap<DeploymentRef, DeploymentRef>,
-    /// The earlier projects that only existed because a command had a trial overlay, which it has lost. They are neither compared
-    /// nor reported as removed.
+    /// The earlier bases that were only assumed to run alone, and that the later revision replaces. They are neither compared nor
+    /// reported as removed.
     pub superseded: HashSet<DeploymentRef>,
+    /// The projects that add the first production overlay to a base that always had another overlay. They count as new clusters.
+    pub first_in_production: HashSet<DeploymentRef>,
+    /// The stages by which other releases of kraftlint name the nodes of a project, such as `ci` and `dev` for an assumed base. What the
+    /// user has accepted for all of these stages is accepted for the project.
+    pub former_stages: HashMap<DeploymentRef, Vec<String>>,
     /// Maps the folder in the node names of each stage to that folder without the stage: `mq` for `mq/prod`.
     pub folders_without_stage: HashMap<String, String>,
     /// For each cluster of a stage, the project of its first node.
@@ -142,6 +155,11 @@ impl Stages {
     pub fn name_without_stage(&self, name: &str) -> Option<String> {
         let plain = path::child(self.folders_without_stage.get(path::parent(name))?, path::file_name(name));
         (plain != name).then_some(plain)
+    }
+
+    /// Returns the [former stages](Self::former_stages) of the project that runs `process`.
+    pub fn former_stages_of(&self, process: Option<ProcessRef>) -> &[String] {
+        process.and_then(|process| self.former_stages.get(&process.deployment)).map_or(&[], Vec::as_slice)
     }
 
     /// Returns `true` if `name` is the name of a container in a project with stages.

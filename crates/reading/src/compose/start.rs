@@ -63,6 +63,8 @@ pub struct ComposeStart {
     pub has_trial_overlay: bool,
     /// Whether no command shows this start, but the files would be started this way if they had no trial overlays.
     pub is_assumed: bool,
+    /// Whether this assumed start only runs with an env file of its own, because `COMPOSE_FILE` in `.env` adds an overlay.
+    pub is_replaced_by_dotenv: bool,
 }
 
 impl ComposeStart {
@@ -184,6 +186,8 @@ pub struct ComposeStarts {
     pub independent_files: Vec<FileId>,
     /// Whether this is the only project of its files, and they have unset variables without its env files.
     pub needs_env_files: bool,
+    /// Whether there are commands that start the base, and each of them adds an overlay.
+    pub always_has_overlay: bool,
     /// The profiles that the user or `COMPOSE_PROFILES` had enabled when the project was read.
     pub selected_profiles: Vec<String>,
     /// The services whose name may resolve to their containers in Swarm, as with `endpoint_mode: dnsrr`.

@@ -28,6 +28,8 @@ pub struct DeletedItem {
     name: String,
     /// The path and name of the item without its stage. A line with this name accepts the deletion in all stages.
     pub(crate) in_all_stages: Option<String>,
+    /// The path and name of the item in each [former stage](kraftlint_model::compose::stage::Stages::former_stages).
+    pub(crate) in_former_stages: Vec<String>,
 }
 
 impl DeletedItem {
@@ -41,6 +43,7 @@ impl DeletedItem {
             list: path::child(folder.map_or("", String::as_str), DELETIONS_FILE_NAME),
             cluster: None,
             in_all_stages: None,
+            in_former_stages: Vec::new(),
             code,
             // In the list, a line break would start another entry, and `: ` would start the reason.
             name: name.replace(char::is_control, "").replace(": ", ":"),

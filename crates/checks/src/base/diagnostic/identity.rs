@@ -36,6 +36,8 @@ pub(crate) struct BaselineIdentity {
     pub(crate) former_fingerprint: Option<u64>,
     /// The node and the file that older entries name.
     pub(crate) former_owner: Option<(String, FileId)>,
+    /// The [former stages](kraftlint_model::compose::stage::Stages::former_stages) of the finding's Compose project.
+    pub(crate) former_stages: Vec<String>,
     /// The first key as older entries have it. It may be a part of a secret.
     pub(crate) former_key: Option<String>,
     /// The fingerprint of the older entry that covers this finding together with those of other topics or clients.
@@ -54,6 +56,7 @@ impl BaselineIdentity {
     pub(super) fn absorb(&mut self, other: &mut BaselineIdentity) {
         self.is_in_proven_plain_start |= other.is_in_proven_plain_start;
         self.added_stages.absorb(&mut other.added_stages);
+        self.former_stages.append(&mut other.former_stages);
         if let Some(stages) = other.stages.take() {
             self.stages.get_or_insert_default().extend(stages);
         }

@@ -48,6 +48,7 @@
 //!    hide findings, given the findings about a change. Those are added to the others here.
 //! 10. `skipped_dotenv::label_stack_deploys` adds a label, also to findings about a change.
 //! 11. `plain_starts::keep_unique_problems` drops findings by comparing those of all `docker compose` commands.
+//!     `stages::explain_assumed_bases` then extends the help text of those that only an assumed base has.
 //! 12. `worsened::mark` marks the problems that a change makes worse.
 //! 13. `choose::choose_findings` applies the user's selection, ignore comments, `--strict` and `[severity]`. It ends
 //!     with `blame::fold`, which keeps one finding for each wrong value.

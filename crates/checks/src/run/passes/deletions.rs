@@ -59,10 +59,14 @@ impl<'m> AcceptedDeletions<'m> {
         AcceptedDeletions(added.map(|entry| (entry.code.as_str(), entry.subject.as_str())).collect())
     }
 
-    /// Returns `true` if `finding` is about a deletion that an entry accepts, for its own stage or for all stages.
+    /// Returns `true` if `finding` is about a deletion that is accepted for its own stage, for all stages, or for each
+    /// of its former stages.
     pub(crate) fn accepts(&self, finding: &Diagnostic) -> bool {
         let Some(deletion) = &finding.deletion else { return false };
         let is_accepted = |subject: &str| self.0.contains(&(finding.code.id(), subject));
-        is_accepted(&deletion.subject()) || deletion.in_all_stages.as_deref().is_some_and(is_accepted)
+        let former_names = &deletion.in_former_stages;
+        is_accepted(&deletion.subject())
+            || deletion.in_all_stages.as_deref().is_some_and(is_accepted)
+            || (!former_names.is_empty() && former_names.iter().all(|name| is_accepted(name)))
     }
 }

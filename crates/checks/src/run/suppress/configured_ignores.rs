@@ -7,17 +7,32 @@ use crate::base::diagnostic::Diagnostic;
 use crate::base::diagnostic::deletion::real_name;
 use crate::base::path_base::PathBase;
 use crate::base::settings::{Ignore, SettingsFolder};
-use kraftlint_model::compose::stage::BASE_ONLY_STAGE;
+use kraftlint_model::compose::stage::{BASE_ONLY_STAGE, name_in_stage};
 use kraftlint_reading::source::path;
 
 /// Returns `true` if the settings, or a file that they extend, ignore the diagnostic for one of its files or nodes.
 ///
 /// `folder` has the nested `kraftlint.toml` that applies to the diagnostic, if there is one.
 pub(super) fn is_ignored(diagnostic: &Diagnostic, cx: &Context<'_>, folder: Option<&SettingsFolder>) -> bool {
+    let is_ignored_in = |stage: &String| {
+        is_ignored_as(&Vec::from_iter(names_in_stage(diagnostic, stage)), diagnostic, cx, folder)
+    };
+    let former_stages = &diagnostic.identity.former_stages;
+    is_ignored_as(&node_names(diagnostic), diagnostic, cx, folder)
+        || (!former_stages.is_empty() && former_stages.iter().all(is_ignored_in))
+}
+
+/// Like [`is_ignored`], but takes `names` as the names of the diagnostic's nodes.
+fn is_ignored_as(
+    names: &[Cow<'_, str>],
+    diagnostic: &Diagnostic,
+    cx: &Context<'_>,
+    folder: Option<&SettingsFolder>,
+) -> bool {
     let settings = folder.map_or(cx.settings, |folder| &folder.settings);
     // A node can be named as the run prints it, or by its path from the settings file (see `covers_node`).
-    for name in node_names(diagnostic) {
-        let name = folder.map_or(&*name, |folder| folder.local_node_name(&name));
+    for name in names {
+        let name = folder.map_or(&**name, |folder| folder.local_node_name(name));
         if settings.node_ignores.iter().any(|ignore| ignore.covers(diagnostic, name)) {
             return true;
         }
@@ -25,7 +40,7 @@ pub(super) fn is_ignored(diagnostic: &Diagnostic, cx: &Context<'_>, folder: Opti
 
     let covers = |base: &PathBase, path_ignores: &[Ignore], node_ignores: &[Ignore]| {
         path_ignores.iter().any(|ignore| covers_file(ignore, base, diagnostic, cx))
-            || node_ignores.iter().any(|ignore| covers_node(ignore, base, diagnostic, cx))
+            || node_ignores.iter().any(|ignore| covers_node(ignore, base, names, diagnostic, cx))
     };
     let mut extended = settings.run.pattern_context.extended.iter();
     covers(&settings.path_base, &settings.path_ignores, &settings.node_ignores)
@@ -40,9 +55,15 @@ fn covers_file(ignore: &Ignore, base: &PathBase, diagnostic: &Diagnostic, cx: &C
 
 /// Returns `true` if `ignore` matches a node's name relative to `base`, the folder of the settings. That name is the
 /// same whichever path is checked.
-fn covers_node(ignore: &Ignore, base: &PathBase, diagnostic: &Diagnostic, cx: &Context<'_>) -> bool {
+fn covers_node(
+    ignore: &Ignore,
+    base: &PathBase,
+    names: &[Cow<'_, str>],
+    diagnostic: &Diagnostic,
+    cx: &Context<'_>,
+) -> bool {
     let Some(root) = &cx.settings.run.pattern_context.name_root else { return false };
-    node_names(diagnostic).iter().any(|name| ignore.covers(diagnostic, &base.path(&path::join(root, name))))
+    names.iter().any(|name| ignore.covers(diagnostic, &base.path(&path::join(root, name))))
 }
 
 /// Returns every name by which settings may refer to the diagnostic's nodes, including the names that older versions of
@@ -58,10 +79,11 @@ fn node_names(diagnostic: &Diagnostic) -> Vec<Cow<'_, str>> {
     }
     // Older settings call the node `kafka` of a base file without its overlay `base/kafka`.
     if diagnostic.identity.added_stages.is_in_assumed {
-        let in_base = |name: &String| {
-            path::child(&path::child(path::parent(name), BASE_ONLY_STAGE), path::file_name(name))
-        };
-        names.extend(diagnostic.nodes.iter().map(|name| in_base(name).into()));
+        names.extend(names_in_stage(diagnostic, BASE_ONLY_STAGE));
     }
     names
+}
+
+fn names_in_stage<'n>(diagnostic: &Diagnostic, stage: &str) -> impl Iterator<Item = Cow<'n, str>> {
+    diagnostic.nodes.iter().map(move |name| name_in_stage(name, stage).into())
 }

@@ -4,27 +4,55 @@
 //! files stay. A difference in one of the [`CORE_KEYS`] is reported, and the saved values are then checked separately, in
 //! [`SnapshotView::Saved`].
 
+use super::saved::SavedNode;
 use crate::shared::prelude::*;
+use crate::shared::properties::standalone;
+use kraftlint_knowledge::kafka::cluster_id::IdValue;
+use kraftlint_model::compose::stage::StageKind;
 use kraftlint_model::snapshots::nodes::{CORE_KEYS, SnapshotDifference, SnapshotView};
 
 /// Merges the settings of `saved` into the node `node_ref`, adds the saved file to its files, and marks it as completed.
 ///
 /// Outside [`SnapshotView::Saved`], the differences in the [`CORE_KEYS`] are recorded too, except for an operator's node.
-pub(super) fn complete_node(model: &mut Model, node_ref: NodeRef, saved: Node, view: SnapshotView) {
+pub(super) fn complete_node(model: &mut Model, node_ref: NodeRef, saved: &Node, view: SnapshotView) {
     let Some(node) = model.nodes.get_mut(node_ref) else { return };
     if node.operator_member.is_some() {
-        fill_operator_node(node, &saved);
+        fill_operator_node(node, saved);
     } else if view == SnapshotView::Saved {
-        overwrite_settings(node, &saved);
+        overwrite_settings(node, saved);
     } else {
         model
             .snapshots
             .differences
-            .extend(CORE_KEYS.iter().filter_map(|key| find_difference(node, &saved, key)));
-        fill_unknown_settings(node, &saved);
+            .extend(CORE_KEYS.iter().filter_map(|key| find_difference(node, saved, key)));
+        fill_unknown_settings(node, saved);
     }
-    node.files.extend(saved.files);
+    node.files.extend(&saved.files);
     node.is_completed_by_snapshot = true;
+}
+
+/// Fills in the unknown settings and cluster id of the node `node_ref` from `saved`, which is the same service in another stage.
+///
+/// The stages may differ on purpose, so no difference is recorded. A stage with an overlay that differs from the copy is left as it is.
+pub(super) fn complete_counterpart(model: &mut Model, node_ref: NodeRef, saved: &SavedNode) {
+    let stage = model.node(node_ref).and_then(|node| model.stage_of(node.process));
+    let has_overlay = stage.is_some_and(|stage| stage.kind == StageKind::Trial);
+    let Some(node) = model.nodes.get_mut(node_ref) else { return };
+    if let Some(server) = &saved.server {
+        if has_overlay && CORE_KEYS.iter().any(|key| find_difference(node, server, key).is_some()) {
+            return;
+        }
+        fill_unknown_settings(node, server);
+        node.files.extend(&server.files);
+        node.is_completed_by_snapshot = true;
+    }
+
+    let has_cluster_id = node.cluster_ids.iter().any(|id| matches!(id.value, IdValue::Known(_)));
+    if !has_cluster_id && node.id() == saved.id() {
+        for meta in &saved.meta_files {
+            standalone::add_meta(node, meta.clone());
+        }
+    }
 }
 
 /// Fills in the unknown values that come from an operator's resource. The user cannot change what the operator adds, so that stays.

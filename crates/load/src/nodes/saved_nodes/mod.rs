@@ -150,13 +150,19 @@ impl Home {
         let saved_nodes = saved::read(reader, &path::child(folder, SNAPSHOT_FOLDER), &self.saved_files);
         model.snapshots.files.extend(&self.saved_files);
         let matches = matching::match_nodes(model, nodes, &saved_nodes);
+        let counterparts = stages::counterparts(model, nodes, &saved_nodes, &matches);
+        for (saved, matched) in saved_nodes.iter().zip(&matches) {
+            if let Some(counterpart) = matched.and_then(|node| counterparts.get(&node)) {
+                merge::complete_counterpart(model, *counterpart, saved);
+            }
+        }
 
         let mut new_nodes = Vec::new();
         for (SavedNode { server, meta_files, .. }, matched) in saved_nodes.into_iter().zip(matches) {
             let node = match (matched, server) {
                 (Some(node_ref), Some(server)) => {
                     self.coverage = Coverage::Settings;
-                    merge::complete_node(model, node_ref, server, view);
+                    merge::complete_node(model, node_ref, &server, view);
                     model.nodes.get_mut(node_ref)
                 }
                 (Some(node_ref), None) => model.nodes.get_mut(node_ref),

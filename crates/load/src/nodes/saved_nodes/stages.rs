@@ -1,10 +1,12 @@
 //! Works out from which stage of a Compose project, such as `prod` or `test`, the files of running nodes were saved.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::saved::SavedNode;
 use crate::shared::prelude::*;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
+use kraftlint_model::compose::stage::StageKind;
 
 /// Returns the `nodes` that are in no stage, or in a stage from which the nodes were saved. Different stages have nodes of the same names.
 ///
@@ -31,6 +33,38 @@ pub(super) fn nodes_of_saved_stages(
         .filter(is_in_stages)
         .map(|node| node.node_ref)
         .collect()
+}
+
+/// Maps each of the `matches` to the same service in the other stage that its saved files fill in.
+///
+/// Saved files do not show whether an assumed base runs alone. So they apply to that base, and to its most similar trial stage.
+pub(super) fn counterparts(
+    model: &Model,
+    nodes: &[NodeRef],
+    saved_nodes: &[SavedNode],
+    matches: &[Option<NodeRef>],
+) -> HashMap<NodeRef, NodeRef> {
+    let matched: HashSet<NodeRef> = matches.iter().flatten().copied().collect();
+    let mut by_service = Groups::default();
+    for node in nodes.iter().filter_map(|node_ref| model.node(*node_ref)) {
+        if let Some((stage, process)) = model.stage_of(node.process).zip(model.process_of(node))
+            && stage.kind != StageKind::Ordinary
+        {
+            by_service.add((stage.first_project, process.name.as_str()), (node.node_ref, stage));
+        }
+    }
+
+    let scores = score_stages(model, nodes, saved_nodes);
+    let mut counterparts = HashMap::default();
+    for service in by_service.into_values() {
+        let (saved, mut others): (Vec<_>, Vec<_>) =
+            service.into_iter().partition(|(node, _)| matched.contains(node));
+        others.retain(|(_, other)| saved.iter().all(|(_, stage)| stage.kind != other.kind));
+        let best =
+            others.iter().max_by_key(|(_, stage)| (scores.get(stage.name.as_str()), Reverse(&stage.name)));
+        counterparts.extend(saved.first().zip(best).map(|((node, _), (other, _))| (*node, *other)));
+    }
+    counterparts
 }
 
 /// How similar a stage is to the saved nodes. The derived order compares the fields from first to last.

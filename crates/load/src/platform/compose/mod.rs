@@ -77,6 +77,7 @@ pub(super) fn find_projects(
 ///
 /// Also links them to the earlier revision, and records their stages and the examples of env files in `model.compose`.
 pub(super) fn add_deployments(reader: &mut Reader<'_>, model: &mut Model, mut projects: Vec<StartedProject>) {
+    stages::drop_bases_replaced_by_dotenv(&reader.sources, &mut projects);
     for family in families::find(&projects) {
         hosts::assign_hosts(&reader.sources, &mut projects, &family);
     }
@@ -117,7 +118,13 @@ fn add_deployment(
         stages.recorded_starts.extend(recorded.into_iter().map(|start| (deployment, start)));
     }
 
-    let StartedProject { mut project, starts, stage, family, host, earlier, .. } = started;
+    if started.is_first_in_production {
+        stages.first_in_production.insert(deployment);
+    }
+    let StartedProject { mut project, starts, stage, family, host, earlier, former_stages, .. } = started;
+    if !former_stages.is_empty() {
+        stages.former_stages.insert(deployment, former_stages);
+    }
     blame_missing_env_file(&mut project, &starts);
     for (process, service) in project.services.iter().enumerate() {
         let has_env_file = service.other_options.iter().any(|option| option.name == ENV_FILE_OPTION_NAME);

@@ -13,6 +13,33 @@ const MAX_FILES_IN_TITLE: usize = 4;
 /// The parts of file names that say nothing about a stage.
 const GENERIC_WORDS: [&str; 7] = ["", "compose", "docker", "env", "sh", "yaml", "yml"];
 
+/// Removes the assumed bases to which `COMPOSE_FILE` in `.env` adds an overlay.
+///
+/// This must follow the search for hosts and stages with env files of their own, because they do not read the `.env`.
+pub(super) fn drop_bases_replaced_by_dotenv(sources: &Sources, projects: &mut Vec<StartedProject>) {
+    let is_replaced = |StartedProject { starts, .. }: &mut StartedProject| {
+        starts.is_assumed() && starts.all.iter().all(|start| start.is_replaced_by_dotenv || !start.is_assumed)
+    };
+    let files_by_base: HashMap<FileId, Vec<FileId>> = projects
+        .extract_if(.., is_replaced)
+        .filter_map(|base| Some((*base.project.files.first()?, base.project.files)))
+        .collect();
+
+    for started in projects {
+        let Some(base_files) = started.project.files.first().and_then(|file| files_by_base.get(file)) else {
+            continue;
+        };
+        started.has_replaced_base = true;
+        let start = started.main_start();
+        if start.evidence == StartEvidence::Dotenv {
+            let overlays =
+                Vec::from_iter(start.files.iter().copied().filter(|file| !base_files.contains(file)));
+            let names = candidate_names(sources, &start, &overlays);
+            started.former_stages.extend(names.into_iter().find(|name| !name.is_empty()));
+        }
+    }
+}
+
 /// Sets the `stage` and the `family` id of each project in `family`, which is a list of indices into `projects`.
 ///
 /// A stage with an empty name adds no prefix to the names of its nodes.
@@ -23,7 +50,7 @@ pub(super) fn assign_stages(sources: &Sources, projects: &mut [StartedProject], 
     let is_base_and_one_overlay = family.len() == 2
         && members().any(|member| member.starts.strongest_evidence() == StartEvidence::BaseAlone)
         && members().all(|member| !member.start_with_all_files().has_env_files_or_variables());
-    let has_assumed_member = members().any(|member| member.starts.is_assumed());
+    let has_assumed_member = members().any(|member| member.starts.is_assumed() || member.has_replaced_base);
 
     let mut taken_names: HashSet<String> =
         members().filter_map(|member| member.env_stage_name.clone()).collect();
@@ -53,6 +80,30 @@ pub(super) fn assign_stages(sources: &Sources, projects: &mut [StartedProject], 
         member.stage =
             Some(Stage { distinguishing_file, evidence, kind, ..ordinary_stage(sources, name, &start) });
         member.family = family.first().copied().unwrap_or_default();
+    }
+    assign_former_stages(projects, family);
+}
+
+/// Makes the stages with trial overlays the former stages of their assumed base, unless that base is named after production.
+fn assign_former_stages(projects: &mut [StartedProject], family: &[usize]) {
+    let stages = family.iter().filter_map(|index| projects.get(*index)?.stage.as_ref());
+    let trials =
+        Vec::from_iter(stages.filter(|stage| stage.kind == StageKind::Trial).map(|stage| stage.name.clone()));
+    // With a single overlay, the nodes formerly had no stage in their names. So `dev/kafka1` can only mean the overlay.
+    if trials.len() < 2 {
+        return;
+    }
+    let is_base = |stage: &Stage| {
+        stage.kind == StageKind::Assumed
+            && stage.name.is_empty()
+            && stage.evidence != StartEvidence::StageName
+    };
+    for index in family {
+        if let Some(member) = projects.get_mut(*index)
+            && member.stage.as_ref().is_some_and(is_base)
+        {
+            member.former_stages.clone_from(&trials);
+        }
     }
 }
 

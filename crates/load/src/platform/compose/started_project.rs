@@ -21,6 +21,12 @@ pub(crate) struct StartedProject {
     pub(super) host: Option<Host>,
     /// The project in the earlier revision that this one continues.
     pub(super) earlier: Option<DeploymentRef>,
+    /// Whether the project is [the first in production](kraftlint_model::compose::stage::Stages::first_in_production).
+    pub(super) is_first_in_production: bool,
+    /// Whether the base would be assumed to run alone, if `COMPOSE_FILE` in `.env` did not add an overlay.
+    pub(super) has_replaced_base: bool,
+    /// The project's [former stages](kraftlint_model::compose::stage::Stages::former_stages).
+    pub(super) former_stages: Vec<String>,
 }
 
 impl StartedProject {

@@ -7,7 +7,7 @@ use super::families::{self, FileFamily};
 use super::merge::MergedStarts;
 use super::outline::{unset_variable_name, unset_variables};
 use super::single_file::{self, SingleFiles, has_trial_overlay};
-use super::{ComposeStart, ComposeStarts, StartEvidence, StartKnowledge, conventions, search, swarm};
+use super::{ComposeStart, ComposeStarts, StartEvidence, StartKnowledge, conventions, proof, search, swarm};
 use crate::budget::{Budget, BudgetLimit, over_limit_gap};
 use crate::by_name;
 use crate::compose::commands::StartConventions;
@@ -143,6 +143,7 @@ fn load_projects(
 ) -> Vec<LoadedProject> {
     let needs_env_files =
         groups.len() == 1 && family.projects().any(|stack| unset_variables(&stack.project).next().is_some());
+    let always_has_overlay = proof::always_has_overlay(family, single_files);
     let independent_bases = independent_base_files(family, &groups);
     let evidenced = groups.iter().filter(|group| !group.is_assumed());
     let unset_in_evidenced: HashSet<String> =
@@ -167,6 +168,7 @@ fn load_projects(
                 .collect(),
             all: starts,
             needs_env_files,
+            always_has_overlay,
             ..loaded.starts
         };
         if loaded.starts.is_assumed() {

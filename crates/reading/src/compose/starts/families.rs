@@ -36,6 +36,11 @@ impl FileFamily {
         self.stacks.iter().map(|stack| &stack.loaded)
     }
 
+    /// Returns the starts that the user, a `.env` or a command shows.
+    pub(super) fn known_starts(&self) -> impl Iterator<Item = &ComposeStart> {
+        self.projects().flat_map(|stack| &stack.starts.all).chain(&self.commands)
+    }
+
     pub(super) fn into_projects(self) -> Vec<LoadedProject> {
         self.stacks.into_iter().map(|stack| stack.loaded).collect()
     }

@@ -5,6 +5,7 @@
 //! A *start* is one way to run a project: the files, env files and variables of a `docker compose up`.
 //! A *stack* is a project of files that complete each other, and a *family* is a set of stacks that commands or overlays connect.
 
+use super::families::FileFamily;
 use super::single_file::{SingleComposeFile, SingleFiles};
 use super::{ComposeStart, CreatedContainers, StartEvidence};
 use crate::hash::{HashMap, HashSet};
@@ -44,6 +45,22 @@ pub(super) fn drop_bases_in_prose(commands: &mut Vec<ComposeStart>) {
         [base] => !start.is_in_prose || always_has_overlay.get(base) != Some(&true),
         _ => true,
     });
+}
+
+/// Returns `true` if the `family` has commands that create containers, and each of them adds an overlay to its first file.
+///
+/// An override file does not count, because Compose adds it on every machine.
+pub(super) fn always_has_overlay(family: &FileFamily, single_files: &SingleFiles) -> bool {
+    let is_overlay =
+        |file: &SingleComposeFile| !file.is_override() && (file.is_trial || file.has_service_without_image);
+    let adds_overlay = |start: &ComposeStart| {
+        start.files.iter().skip(1).filter_map(|file| single_files.get(file)).any(is_overlay)
+    };
+    let commands =
+        || family.known_starts().filter(|start| start.created_containers != CreatedContainers::Nothing);
+    // A mere list of files, as in `.env.example`, starts nothing.
+    let has_command = commands().any(|start| start.evidence.is_proved() || start.is_in_test);
+    has_command && !family.may_run_without_overlays && commands().all(adds_overlay)
 }
 
 /// Returns `true` if the command names either no service of its files, or all of their nodes.

@@ -168,8 +168,7 @@ impl StartSearch<'_, '_> {
 
     /// Returns the family's known starts with their final evidence. Mere mentions come last, and otherwise more files come first.
     fn weighed_commands(&self) -> Vec<ComposeStart> {
-        let chosen = self.family.projects().flat_map(|stack| &stack.starts.all);
-        let starts = chosen.chain(&self.family.commands).cloned().collect();
+        let starts = self.family.known_starts().cloned().collect();
         let mut starts = proof::weigh_commands(starts, self.single_files, &self.family.stack_index_by_file());
         // When two revisions are compared, even a start in a sentence matters, because someone may have data there.
         if !self.finder.options.run.is_compared {
@@ -192,7 +191,11 @@ impl StartSearch<'_, '_> {
             self.add(start);
         }
         self.add_assumed(project, &files, &commands);
-        if let Some(start) = guesses.base_alone {
+        // In this folder, a command without `-f` gets the files in `COMPOSE_FILE`.
+        let has_dotenv = self
+            .dotenv_with_overlay(project)
+            .is_some_and(|start| merge::working_directory(start) == project.folder);
+        if !has_dotenv && let Some(start) = guesses.base_alone {
             self.add(start);
         }
     }
@@ -220,10 +223,12 @@ impl StartSearch<'_, '_> {
         regular_commands.retain(|start| start.evidence != StartEvidence::BaseAlone);
         // The file in a folder such as `base/` is not meant to run without an overlay for its nodes.
         let is_in_base_folder = by_name::is_base_name(path::file_name(&project.folder));
-        if is_in_base_folder && ComposeOverlays::classify(&regular_files).changing_nodes.is_empty() {
+        let changing_nodes = ComposeOverlays::classify(&regular_files).changing_nodes;
+        if is_in_base_folder && changing_nodes.is_empty() {
             return;
         }
 
+        let dotenv_files = self.dotenv_with_overlay(project).map(|start| start.files.clone());
         for mut start in self.guess(project, &regular_files, &regular_commands).for_unnamed_files {
             let existing =
                 self.index_by_inputs.get(&StartInputs::new(&start)).and_then(|index| self.groups.get(*index));
@@ -233,8 +238,28 @@ impl StartSearch<'_, '_> {
             if base.is_for_production() && start.evidence == StartEvidence::Stacked {
                 start.evidence = StartEvidence::StageName;
             }
-            self.add(ComposeStart { is_assumed: true, ..start });
+            // A further overlay for the nodes, such as `compose.server.yml`, is a way to start them despite the `.env`.
+            let is_replaced_by_dotenv = dotenv_files.as_ref().is_some_and(|listed| {
+                start.files.iter().all(|file| listed.contains(file) || !changing_nodes.contains(file))
+            });
+            self.add(ComposeStart { is_assumed: true, is_replaced_by_dotenv, ..start });
         }
+    }
+
+    /// Returns the start of a `.env` whose `COMPOSE_FILE` adds an overlay to the base of `project`.
+    ///
+    /// Returns `None` if a command or a guide names the base alone.
+    fn dotenv_with_overlay(&self, project: &ComposeProject) -> Option<&ComposeStart> {
+        let base = project.files.first()?;
+        if self.family.known_starts().any(|start| start.files == [*base]) {
+            return None;
+        }
+        self.family.known_starts().find(|start| {
+            // A `.env` in the folder of the overlay, such as `dev/.env`, does not apply to the base.
+            start.evidence == StartEvidence::Dotenv
+                && start.files.first() == Some(base)
+                && path::is_below(&project.folder, merge::working_directory(start))
+        })
     }
 
     fn guess(

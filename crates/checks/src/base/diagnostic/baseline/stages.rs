@@ -52,8 +52,10 @@ pub(super) fn covers_stages(baseline: &Baseline, entry: &Known, finding: &Diagno
     }
     // A line in a README or an override file for another service is enough to make the plain start a stage. So that
     // stage is only new with better evidence.
-    let can_plain_start_be_new =
-        identity.is_in_proven_plain_start || (entry.all_stages_checked && added.is_in_assumed);
+    // The start that `COMPOSE_FILE` chooses may be known by the name of its overlay.
+    let is_renamed = identity.former_stages.iter().any(|stage| known.contains(stage));
+    let can_plain_start_be_new = (identity.is_in_proven_plain_start && !is_renamed)
+        || (entry.all_stages_checked && added.is_in_assumed);
     new_stages.iter().all(|stage| is_plain_start(stage) && !can_plain_start_be_new)
 }
 

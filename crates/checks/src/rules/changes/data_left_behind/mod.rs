@@ -10,6 +10,7 @@ use crate::base::changes::view::{NodePair, may_have_data};
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
 use crate::base::wording::old_disks;
+use kraftlint_model::compose::stage::name_in_stage;
 use kraftlint_model::diff::change::ClusterChange;
 use successors::{Successors, host_or_node_folder};
 
@@ -119,7 +120,10 @@ fn deletion_finding(cx: &WholeChange<'_>, lost: &[&Node], message: String) -> Op
 
     let mut finding =
         cx.deletion_finding(Code::KL970, place, stage_folder.as_deref().unwrap_or(folder), name, message);
-    finding.deletion.as_mut()?.in_all_stages = stage_folder.map(|_| path::join(folder, name));
+    let (deletion, plain_name) = (finding.deletion.as_mut()?, path::join(folder, name));
+    let former_stages = model.compose.stages.former_stages_of(first.process);
+    deletion.in_former_stages = former_stages.iter().map(|stage| name_in_stage(&plain_name, stage)).collect();
+    deletion.in_all_stages = stage_folder.map(|_| plain_name);
     // Use the name, because the node's `NodeRef` would refer to another node in the later revision.
     finding.subject_name = Some(first.name.clone());
     Some(finding.help(disk_warning.unwrap_or_else(|| old_disks::leftover_data_note(model, first))))

@@ -15,7 +15,7 @@ mod dependence;
 pub(super) mod parked;
 pub(crate) mod plain_starts;
 pub(crate) mod provisional;
-mod stages;
+pub(crate) mod stages;
 mod unset;
 
 use crate::base::prelude::*;

@@ -6,6 +6,7 @@
 
 use super::unset;
 use crate::base::prelude::*;
+use crate::run::report::variants::stages::stage_of;
 use kraftlint_model::Clusters;
 use kraftlint_model::compose::stage::{Stage, StageKind};
 use kraftlint_model::uncertainty::doubts::{Doubt, DoubtedClaim, DoubtedProgram};
@@ -26,6 +27,28 @@ pub(super) fn doubts_by_finding(
     let comparison = StageComparison::new(findings, cx, clusters);
     let indexed = findings.iter().enumerate();
     indexed.filter_map(|(index, finding)| Some((index, comparison.doubt_about(finding)?))).collect()
+}
+
+/// Says in the help text of each finding that only an assumed base has how to leave that base out.
+pub(crate) fn explain_assumed_bases(findings: &mut [Finding], cx: &Context<'_>) {
+    let assumed_stage =
+        |finding: &Finding| stage_of(cx, finding).filter(|stage| stage.kind == StageKind::Assumed);
+    if findings.iter().all(|finding| assumed_stage(finding).is_none()) {
+        return;
+    }
+    let problem = |finding: &Finding| {
+        (finding.code, finding.primary.span, finding.keys.first().cloned(), finding.current_severity())
+    };
+    let in_other_stages: HashSet<_> =
+        findings.iter().filter(|finding| assumed_stage(finding).is_none()).map(problem).collect();
+
+    for finding in findings.iter_mut().filter(|finding| !in_other_stages.contains(&problem(finding))) {
+        let Some(stage) = assumed_stage(finding) else { continue };
+        let assumption = Advice::from(base_alone_assumption(stage));
+        if !finding.advice.contains(&assumption) {
+            finding.advice.push(assumption);
+        }
+    }
 }
 
 /// How the findings and files of a run are spread over its stages.
@@ -95,7 +118,7 @@ impl<'m> StageComparison<'m> {
             // If the other hosts run without an overlay, this one probably does too, so the finding stays a warning.
             let is_likely = finding.breaks_founding_check() && has_host_without_stage(cx.model, cluster);
             let claim = if is_likely { DoubtedClaim::NodeGetsFiles } else { DoubtedClaim::AsWritten };
-            return Some(base_alone_doubt(claim, stage));
+            return Some(Doubt::assumed(claim, base_alone_assumption(stage)));
         }
         if affected_stages == 1 && evidence == StartEvidence::Plain {
             return Some(plain_start_doubt());
@@ -115,13 +138,12 @@ impl<'m> StageComparison<'m> {
     }
 }
 
-fn base_alone_doubt(claim: DoubtedClaim, stage: &Stage) -> Doubt {
-    let text = format!(
+fn base_alone_assumption(stage: &Stage) -> String {
+    format!(
         "kraftlint assumes that {} is also started on its own, although kraftlint found no command \
          that does so. {HOW_TO_SPECIFY}",
         stage.title
-    );
-    Doubt::assumed(claim, text)
+    )
 }
 
 fn plain_start_doubt() -> Doubt {

@@ -79,12 +79,14 @@ fn baseline_identity(cx: &Context<'_>, finding: &Finding) -> BaselineIdentity {
         Vec::from_iter(nodes.iter().filter_map(|node| Some(cx.model.node(*node)?.name.clone())))
     };
     let identity = &finding.identity;
+    let process = finding.nodes.first().and_then(|node| cx.model.node(*node)?.process);
     BaselineIdentity {
         fingerprint_file: identity.fingerprint_file,
         has_no_owner: is_about_copied_unit(cx, finding) || is_about_encoding_of_defining_file(cx, finding),
         unrecorded_nodes: names(&identity.not_in_baselines),
         brokers: broker_count_for_replication(cx, finding).unwrap_or(0),
         former_owner: identity.former_owner.clone(),
+        former_stages: cx.model.compose.stages.former_stages_of(process).to_vec(),
         unrecorded_in_old_baselines: names(&identity.not_in_old_baselines),
         is_hint_in_old_baselines: identity.is_hint_in_old_baselines,
         ..BaselineIdentity::default()

@@ -7,8 +7,8 @@ use super::starts::{EarlierStart, LaterStart};
 use crate::platform::compose::started_project::StartedProject;
 use crate::shared::prelude::*;
 use kraftlint_model::DeploymentRef;
-use kraftlint_model::compose::stage::Stages;
-use kraftlint_reading::compose::StartEvidence;
+use kraftlint_model::compose::stage::{RecordedStart, Stages};
+use kraftlint_reading::compose::{StartEvidence, is_default_file};
 
 /// Unlinks the assumed earlier bases of commands that have lost their trial overlay.
 ///
@@ -49,11 +49,69 @@ pub(super) fn drop_superseded(
         }
     }
 
+    unlink(later_starts, &superseded);
+    superseded
+}
+
+/// Unlinks the assumed earlier bases to which each command added an overlay, if a first production overlay or an override file now
+/// takes their place. Returns those [superseded](Stages::superseded) projects.
+///
+/// The production overlay starts a new cluster, and the override file continues the overlay that it replaces.
+pub(super) fn drop_unstarted(
+    projects: &mut [StartedProject],
+    later_starts: &mut [LaterStart<'_>],
+) -> HashSet<DeploymentRef> {
+    let mut matched = HashSet::default();
+    let mut continued = HashSet::default();
+    for later in later_starts.iter() {
+        let Some(predecessor) = later.predecessor else { continue };
+        matched.insert(later.project_index);
+        continued.insert(predecessor.project);
+    }
+
+    let mut superseded = HashSet::default();
+    for later in later_starts.iter_mut().filter(|later| !matched.contains(&later.project_index)) {
+        if later.related.is_empty()
+            || !later.related.iter().all(|earlier| earlier.recorded.always_has_overlay)
+        {
+            continue;
+        }
+        let vanished = later.related.iter().filter(|earlier| !continued.contains(&earlier.project));
+        let (bases, overlays): (Vec<EarlierStart<'_>>, Vec<_>) = vanished
+            .filter(|earlier| earlier.recorded.evidence != StartEvidence::BaseAlone)
+            .partition(|earlier| earlier.recorded.is_assumed);
+
+        let is_first_in_production = overlays.is_empty()
+            && has_production_overlay(&later.recorded)
+            && !later.related.iter().any(|earlier| has_production_overlay(earlier.recorded));
+        let replaces_overlay = !overlays.is_empty() && has_only_override(&later.recorded);
+        if is_first_in_production || replaces_overlay {
+            superseded.extend(bases.iter().map(|base| base.project));
+        }
+        if is_first_in_production && let Some(started) = projects.get_mut(later.project_index) {
+            started.is_first_in_production = true;
+            later.related.clear();
+        }
+    }
+    unlink(later_starts, &superseded);
+    superseded
+}
+
+fn has_production_overlay(start: &RecordedStart) -> bool {
+    start.files.iter().skip(1).any(|file| by_name::is_for_production(&path::relative(file, &start.folder)))
+}
+
+/// Returns `true` for a base with only the overlay that Compose finds by itself, such as `compose.override.yml`.
+fn has_only_override(start: &RecordedStart) -> bool {
+    matches!(start.files.as_slice(), [_, overlay] if is_default_file(&path::relative(overlay, &start.folder)))
+}
+
+/// Keeps the later starts from continuing the `superseded` projects.
+fn unlink(later_starts: &mut [LaterStart<'_>], superseded: &HashSet<DeploymentRef>) {
     for later in later_starts {
         later.related.retain(|earlier| !superseded.contains(&earlier.project));
         later.predecessor = later.predecessor.filter(|earlier| !superseded.contains(&earlier.project));
     }
-    superseded
 }
 
 /// Removes the starts of the assumed later bases of commands that have gained a trial overlay. Returns the indices of their projects.

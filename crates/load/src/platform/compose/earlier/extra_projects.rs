@@ -125,6 +125,7 @@ pub(super) fn restore_start(
         files,
         env_files: earlier.env_files.clone(),
         has_trial_overlay: earlier.has_trial_overlay,
+        is_assumed: earlier.is_assumed,
         ..ComposeStart::default()
     })
 }

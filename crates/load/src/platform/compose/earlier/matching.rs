@@ -12,11 +12,12 @@ type Criterion = fn(&RecordedStart, &RecordedStart) -> bool;
 
 /// The criteria for a match, the strongest first.
 const CRITERIA: [Criterion; 4] = [
-    // The start is unchanged.
+    // The start is unchanged. If only one revision has its files in `COMPOSE_FILE`, that variable was edited instead.
     |earlier, later| {
         earlier.routine == later.routine
             && has_same_inputs(earlier, later)
-            && !has_left_dotenv(earlier, later)
+            && !is_dotenv_and_guess(earlier, later)
+            && !is_dotenv_and_guess(later, earlier)
     },
     // The command was edited.
     |earlier, later| earlier.routine == later.routine && are_both_proved(earlier, later),
@@ -93,9 +94,9 @@ fn are_both_proved(earlier: &RecordedStart, later: &RecordedStart) -> bool {
     earlier.evidence.is_proved() && later.evidence.is_proved()
 }
 
-/// Returns `true` if `COMPOSE_FILE` used to name the files, which are now only guessed to go together.
-fn has_left_dotenv(earlier: &RecordedStart, later: &RecordedStart) -> bool {
-    earlier.evidence == StartEvidence::Dotenv && later.evidence.is_guess()
+/// Returns `true` if `COMPOSE_FILE` names the files of `first`, while those of `second` are only guessed to go together.
+fn is_dotenv_and_guess(first: &RecordedStart, second: &RecordedStart) -> bool {
+    first.evidence == StartEvidence::Dotenv && second.evidence.is_guess()
 }
 
 /// Returns `true` if both starts have the same files, which `COMPOSE_FILE` names in one revision while the other has no `.env`.

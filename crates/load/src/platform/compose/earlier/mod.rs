@@ -29,7 +29,8 @@ pub(super) fn link_projects(
 
     matching::match_starts(&mut later_starts);
     matching::match_dotenv_with_base(&mut later_starts);
-    let superseded = bases::drop_superseded(earlier_stages, &mut later_starts);
+    let mut superseded = bases::drop_superseded(earlier_stages, &mut later_starts);
+    superseded.extend(bases::drop_unstarted(projects, &mut later_starts));
     let abandoned = bases::drop_abandoned(&mut later_starts);
     unmatched::match_remaining(reader, projects, &mut later_starts);
 

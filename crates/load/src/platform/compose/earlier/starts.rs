@@ -100,6 +100,7 @@ fn record_start(sources: &Sources, started: &StartedProject, start: &ComposeStar
         is_remote: start.is_remote,
         reads_env_file: !started.project.env_files.is_empty(),
         is_assumed: start.is_assumed && started.starts.is_assumed(),
+        always_has_overlay: started.starts.always_has_overlay,
     }
 }
 

@@ -95,6 +95,12 @@ fn shared_predecessor<'m>(later: &LaterStart<'m>) -> Option<EarlierStart<'m>> {
         }
         // Any other start with a trial overlay is a new stage.
         _ if later.start.has_trial_overlay => None,
+        // The base did not run alone while a `.env` added an overlay, and that overlay is compared with its own later start.
+        _ if later.start.is_assumed
+            && later.related.iter().any(|earlier| earlier.recorded.evidence == StartEvidence::Dotenv) =>
+        {
+            None
+        }
         // A new overlay such as `compose.jmx.yml` may well go on top of what runs.
         StartEvidence::Stacked | StartEvidence::Mentioned => {
             most_similar(related_in_use(later), &later.recorded)
