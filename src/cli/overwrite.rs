@@ -1,9 +1,9 @@
-//! Keeps `-o` and `--output` from overwriting a file that the run has read.
+//! Keeps `-o` and `--output` from overwriting an input of the run, or any other configuration file or script.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use kraftlint_reading::source::{FileContent, native};
+use kraftlint_reading::source::{FileContent, Role, native, role_of_text};
 use same_file::is_same_file;
 
 use super::CommandError;
@@ -11,6 +11,7 @@ use crate::input::RunInput;
 use kraftlint_checks::logs::without_colours;
 use kraftlint_checks::report::Report;
 use kraftlint_reading::by_name;
+use kraftlint_reading::words::contains_any;
 
 /// The first bytes of kraftlint's Mermaid, SVG and Checkstyle output. [`kraftlint_load::is_report`] misses the
 /// diagrams, and Checkstyle output without findings.
@@ -20,8 +21,11 @@ const OUTPUT_PREFIXES: [&str; 3] = [
     "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<checkstyle ",
 ];
 
-/// Fails if one of the `outputs` is an input of the run, even through a link. Earlier output that the run has only
-/// discovered may be replaced. `baseline` is the file of `--baseline`.
+/// Words that show a JSON or YAML text to be about Kafka.
+const KAFKA_WORDS: [&str; 4] = ["kafka", "bootstrap", "broker", "connector.class"];
+
+/// Fails if one of the `outputs` is an input of the run, even through a link, or may be the input of another run.
+/// Earlier output may be replaced, unless the user has named it as an input. `baseline` is the file of `--baseline`.
 ///
 /// Call this after the check, which finds the inputs, and before anything is written.
 pub(super) fn ensure_not_inputs<'o>(
@@ -38,14 +42,23 @@ pub(super) fn ensure_not_inputs<'o>(
         let contains_output = |files: Vec<PathBuf>| {
             files.iter().any(|file| file.is_file() && is_same_file(file, output).unwrap_or(false))
         };
+        let bytes =
+            fs::read(output).map_err(|error| CommandError(format!("cannot write {output}: {error}")))?;
+        let content = FileContent::decode(&bytes);
         // The run may have read the report of an earlier run, such as `report.md`, which is fine to replace.
-        if contains_output(named_files(input, baseline))
-            || (contains_output(discovered_files(input, report)) && !is_earlier_output(output))
+        let is_report = is_earlier_output(content.body());
+        let reason = if contains_output(named_files(input, baseline))
+            || !is_report && contains_output(discovered_files(input, report))
         {
-            return Err(CommandError(format!(
-                "cannot write {output}: it is an input of this run; choose another file for the output"
-            )));
-        }
+            "it is an input of this run"
+        } else if !is_report && may_be_input(output, content.body()) {
+            "it is not an earlier report, and may be a configuration file or a script"
+        } else {
+            continue;
+        };
+        return Err(CommandError(format!(
+            "cannot write {output}: {reason}; choose another file for the output"
+        )));
     }
     Ok(())
 }
@@ -83,15 +96,31 @@ fn named_files(input: &RunInput, baseline: Option<&str>) -> Vec<PathBuf> {
     names.into_iter().map(PathBuf::from).collect()
 }
 
-/// Returns `true` if the file at `path` looks like output of kraftlint.
+/// Returns `true` if some run may read the file at `path`, which has this `text`, as configuration or as a script.
+fn may_be_input(path: &str, text: &str) -> bool {
+    let link_target =
+        fs::canonicalize(path).map_or_else(|_| path.to_owned(), |target| native::from_system(&target));
+    if !by_name::may_be_report(&link_target) {
+        return true;
+    }
+    match role_of_text(text.as_bytes()) {
+        // Notes and any JSON also look like YAML.
+        Some(Role::Yaml) => is_baseline(text) || contains_any(&text.to_ascii_lowercase(), &KAFKA_WORDS),
+        role => role.is_some(),
+    }
+}
+
+fn is_baseline(text: &str) -> bool {
+    String::from_iter(text.split_whitespace().take(4)).starts_with(r#"{"version":1,"findings":"#)
+}
+
+/// Returns `true` if `text` looks like a report or a diagram of kraftlint.
 ///
 /// That includes an empty file and `[]`, which several formats write if there are no findings.
-fn is_earlier_output(path: &str) -> bool {
-    let Ok(bytes) = fs::read(path) else { return false };
-    let content = FileContent::decode(&bytes);
-    let text = without_colours(content.body());
+fn is_earlier_output(text: &str) -> bool {
+    let text = without_colours(text);
     matches!(text.trim(), "" | "[]")
-        || kraftlint_load::is_report(text.as_bytes())
+        || kraftlint_load::is_report(text.as_bytes()) && !is_baseline(&text)
         || OUTPUT_PREFIXES.iter().any(|prefix| text.starts_with(prefix))
         || is_statistics(&text)
 }

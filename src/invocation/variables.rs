@@ -12,8 +12,5 @@ pub(super) fn may_be_printed(name: &str, value: &str) -> bool {
     if is_number && value.len() > MAX_HARMLESS_DIGITS && !name.ends_with("PORT") {
         return false;
     }
-    // The masking functions return a value unchanged only if they find nothing to hide in it.
-    !mask::is_secret_key(name)
-        && mask::mask_value(name, value) == value
-        && mask::mask_unless_harmless(name, value) == value
+    !mask::is_secret_key(name) && mask::mask_value(name, value) == value
 }

@@ -2,6 +2,8 @@
 //!
 //! The context of a hunk ends before the first line that may hold a secret. Masking that line instead would produce a
 //! patch that does not apply. Changed lines cannot be omitted, so their secrets are masked with asterisks.
+//!
+//! The user, path and query of an address are only printed where the patch would not apply without them.
 
 use std::ops::Range;
 
@@ -183,17 +185,29 @@ impl<'v> Side<'v> {
     }
 
     fn is_harmless_line(&self, line: usize) -> bool {
-        self.view.is_harmless(self.byte_range(line..line + 1))
+        let range = self.byte_range(line..line + 1);
+        self.view.is_harmless(range.clone()) && self.view.private_parts(range).is_empty()
     }
 
     /// Returns how many lines around the `changed` lines can be shown without reaching a possible secret.
     fn harmless_context(&self, changed: Range<usize>, limit: ContextSize) -> ContextSize {
         let is_harmless = |line: &usize| self.is_harmless_line(*line);
-        let after = (changed.end..self.line_count()).take(limit.after).take_while(is_harmless).count();
+        // A line that `git apply` needs may have private parts.
+        let needed = |line: usize| {
+            usize::from(line < self.line_count() && self.view.is_harmless(self.byte_range(line..line + 1)))
+        };
+        let after = (changed.end..self.line_count())
+            .take(limit.after)
+            .take_while(is_harmless)
+            .count()
+            .max(needed(changed.end));
         // `patch` anchors a hunk with less trailing than leading context at the end of the file.
         let is_at_end = changed.end + after == self.line_count();
         let max_before = if is_at_end { limit.before } else { limit.before.min(after) };
-        let before = (0..changed.start).rev().take(max_before).take_while(is_harmless).count();
+        let mut before = (0..changed.start).rev().take(max_before).take_while(is_harmless).count();
+        if changed == (1..1) && after == 0 {
+            before = needed(0).min(max_before);
+        }
         ContextSize { before, after }
     }
 
@@ -293,6 +307,19 @@ mod tests {
     fn context_ends_before_what_may_be_secret() {
         assert_eq!(hunks("salt=hush\na=1\nb=1\n", "a=1", "a=2"), "@@ -2,2 +2,2 @@\n-a=1\n+a=2\n b=1\n");
         assert_eq!(hunks("b=1\na=1\nsalt=hush\n", "a=1", "a=2"), "@@ -2 +2 @@\n-a=1\n+a=2\n");
+    }
+
+    #[test]
+    fn the_path_of_a_url_is_only_context_if_the_patch_needs_it() {
+        let ping = "PING=https://ping.example.org/tulip\n";
+        assert_eq!(
+            hunks(&format!("{ping}a=1\nb=1\n{ping}"), "a=1", "a=2"),
+            "@@ -2,2 +2,2 @@\n-a=1\n+a=2\n b=1\n"
+        );
+        assert_eq!(
+            hunks(&format!("a=1\n{ping}"), "a=1", "a=2"),
+            format!("@@ -1,2 +1,2 @@\n-a=1\n+a=2\n {ping}")
+        );
     }
 
     #[test]

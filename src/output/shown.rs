@@ -1,7 +1,8 @@
 //! Decides which parts of a source line are masked or cut off, for every output that prints source lines.
 //!
 //! Known secrets are always masked. So are *suspect words*, which are not known to be harmless, unless the finding is
-//! about them or prints them anyway.
+//! about them or prints them anyway. *Private parts*, such as the path of a URL, are masked unless a label points into
+//! them.
 
 use std::ops::Range;
 
@@ -59,9 +60,9 @@ impl SourceView<'_> {
         self.secrets(range.clone()).is_empty() && self.suspect_words(range).is_empty()
     }
 
-    /// Returns `true` if the 0-based `line` may be shown as context around a finding.
-    pub(super) fn is_safe_as_context(&self, line: usize) -> bool {
-        mask::is_configuration(self.file) && self.is_harmless(self.line_range(line))
+    /// Returns the private parts that overlap `range`.
+    pub(super) fn private_parts(&self, range: Range<usize>) -> &[Range<usize>] {
+        mask::overlapping(self.private_parts.get_or_init(|| mask::private_parts(self.file.as_str())), range)
     }
 
     /// Returns the part of the 0-based `line` to show for `finding`. A trailing comment with masked words is cut off,
@@ -129,10 +130,16 @@ impl SourceView<'_> {
         self.file.text(comment).trim_start_matches(['#', ' ']).starts_with("kraftlint")
     }
 
-    /// Returns the sorted byte ranges to mask in `range`, which is on a line of `finding`: the secrets, and the suspect
-    /// words that the finding is not about and does not print.
+    /// Returns the sorted byte ranges to mask in `range`, which is on a line of `finding`: the secrets, and the private
+    /// parts and suspect words that the finding is not about.
     pub(super) fn masked_ranges(&self, range: Range<usize>, finding: &Diagnostic) -> Vec<Range<usize>> {
         let mut hidden = self.secrets(range.clone()).to_vec();
+        for part in self.private_parts(range.clone()) {
+            let mut labels = finding.labels().take(MAX_COMPARED).map(|(label, _)| label.span);
+            if !labels.any(|span| span.file == self.id && part.contains(&span.range().start)) {
+                hidden.push(part.clone());
+            }
+        }
         for (i, word) in self.suspect_words(range).iter().enumerate() {
             if i >= MAX_COMPARED {
                 hidden.push(word.clone());

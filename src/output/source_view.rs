@@ -19,6 +19,8 @@ pub(super) struct SourceView<'r> {
     pub(super) secrets: Rc<Secrets<'r>>,
     /// The byte ranges of the words that are not known to be harmless, and so may be secrets.
     pub(super) suspect_words: OnceCell<Vec<Range<usize>>>,
+    /// The byte ranges of the [private parts](kraftlint_checks::diagnostic::mask::private_parts()), such as the paths of URLs.
+    pub(super) private_parts: OnceCell<Vec<Range<usize>>>,
     hashes: OnceCell<LineHashes>,
     /// The number of characters that start before each block of [`BLOCK_SIZE`] bytes. Empty for an ASCII file.
     characters_before_block: Vec<u32>,
@@ -41,6 +43,7 @@ impl<'r> SourceView<'r> {
             file,
             secrets,
             suspect_words: OnceCell::new(),
+            private_parts: OnceCell::new(),
             hashes: OnceCell::new(),
             characters_before_block,
         }

@@ -144,7 +144,7 @@ impl<'s, 'r> NodeDifferences<'s, 'r> {
         {
             return mask::HIDDEN.to_owned();
         }
-        key.to_owned()
+        mask::mask_key(key).into_owned()
     }
 }
 

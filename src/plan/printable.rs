@@ -12,29 +12,6 @@ use kraftlint_model::diff::node_inputs::InputContent;
 use kraftlint_reading::source::Span;
 use kraftlint_reading::text::Text;
 
-/// The endings of the fields of a container or an object whose values are names or amounts.
-const PLAIN_FIELDS: [&str; 19] = [
-    "-Xms",
-    "-Xmx",
-    "Policy",
-    "container_name",
-    "cpu",
-    "cpus",
-    "depends_on",
-    "driver",
-    "image",
-    "memory",
-    "network_mode",
-    "profiles",
-    "release",
-    "restart",
-    "size",
-    "storage",
-    "tag",
-    "type",
-    "version",
-];
-
 /// Returns the value of a node's setting, variable or container option, or `None` if it may be a secret.
 pub(super) fn node_value(
     side: NodeInRevision<'_, '_>,
@@ -69,12 +46,9 @@ fn is_safe_node_value(
         Some(value) => value.slice().spans(),
         None => vec![span],
     };
-    if side.secrets().mask_value(key, text, &places) != text {
-        return false;
-    }
-
-    // The options of a container, such as its image and mounts, are only names.
-    kind == DifferenceKind::Runtime || mask::mask_unless_harmless(key, text) == text
+    let is_shown_as = |key| side.secrets().mask_value(key, text, &places) == text;
+    // The options of a container, such as its mounts, are only names.
+    is_shown_as(key) || kind == DifferenceKind::Runtime && is_shown_as("name")
 }
 
 /// Returns the value of the input part `name`, or `None` if it is a file or may be a secret.
@@ -100,14 +74,9 @@ fn is_safe_field_value(revision: &IndexedRevision<'_>, path: &str, value: &Text)
     let text = value.as_str();
     // For example, `env[DB_PASSWORD].value`.
     let is_below_secret = path.split(['.', '[', ']']).any(mask::is_secret_key);
-    if is_below_secret
-        || text.contains('\n')
-        || revision.secrets.mask_value(path, text, &value.slice().spans()) != text
-    {
-        return false;
-    }
-    let is_plain = PLAIN_FIELDS.iter().any(|field| path.ends_with(field)) && mask::is_ordinary(text);
-    is_plain || mask::mask_unless_harmless(path, text) == text
+    !is_below_secret
+        && !text.contains('\n')
+        && revision.secrets.mask_value(path, text, &value.slice().spans()) == text
 }
 
 /// Returns the name of an input part, with each word that may be a token masked.

@@ -128,6 +128,7 @@ impl<'r> SearchResults<'r> {
 
         let mut unknown = mask::suspect_words(file);
         unknown.retain(|word| !is_listed(&file.text(word.clone()), COMMAND_WORDS));
+        unknown.extend(mask::private_parts(file.as_str()));
 
         let mut bytes = file.bytes().to_vec();
         for hidden in mask::secrets_in_file(file).into_iter().chain(unknown) {

@@ -19,6 +19,7 @@ pub mod container;
 pub mod dotenv;
 pub mod duration;
 pub mod fluent_bit;
+pub mod full_width;
 pub mod gap;
 pub mod hash;
 pub mod interpolate;

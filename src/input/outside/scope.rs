@@ -1,11 +1,12 @@
 //! Decides which folders around the checked paths (the roots) are searched for other clusters.
 //!
-//! The search goes up to the root of the git work tree, and stops early at a folder that is too large.
+//! The search goes up to the root of the git work tree, and stops early at a folder that is too large. Outside git, it
+//! covers the working directory.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use crate::paths::{canonical_folder, work_tree};
+use crate::paths::{self, canonical_folder, work_tree};
 use kraftlint_checks::settings::Settings;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::distinct;
@@ -60,7 +61,7 @@ pub(super) struct SurveyExtent {
 impl SurveyScope {
     /// Returns `true` if the run may have missed a file that starts a cluster.
     pub(super) fn is_partial(&self) -> bool {
-        self.roots.iter().any(|root| !self.sees_whole_folder(root) || is_below_repository_root(root))
+        self.roots.iter().any(|root| !self.sees_whole_folder(root) || !is_outermost_folder(root))
     }
 
     /// Returns `true` if `root` is a folder, and no option leaves out any of its files.
@@ -70,8 +71,11 @@ impl SurveyScope {
 
     /// Returns the folders to search around all roots.
     pub(super) fn extent(&self, working_directory: &str) -> SurveyExtent {
+        let is_outside_git = self.roots.iter().any(|root| work_tree(root).is_none());
+        let mut allowed = self.allowed.clone();
+        allowed.extend(is_outside_git.then(|| ".".to_owned()));
         // No path is treated as named by the user, so that the search skips everything that git ignores.
-        let disk = with_named_paths(DiskFiles::below(&self.allowed), &[]);
+        let disk = with_named_paths(DiskFiles::below(&allowed), &[]);
         let disk = without_untracked(disk, self.untracked.clone());
 
         let mut top_folders = Vec::new();
@@ -110,6 +114,12 @@ impl SurveyScope {
             }
         }
 
+        // A root such as `../dev` is not below the working directory, so no search upwards has reached that.
+        let is_elsewhere = |root: &String| work_tree(root).is_none() && folder_above_root(root).is_none();
+        if self.roots.iter().any(is_elsewhere) && !has_more_entries_than(&disk, ".", self.entry_limit()) {
+            top_folders.push(".".to_owned());
+        }
+
         SurveyExtent {
             disk: disk.excluding(&skipped_subfolders),
             top_folders: outermost(top_folders, working_directory),
@@ -132,24 +142,35 @@ impl SurveyScope {
         if is_root && self.sees_whole_folder(root) {
             return true;
         }
-        let limit =
-            if is_root || self.fix_use == FixUse::Applied { MAX_ENTRIES_THOROUGH } else { MAX_ENTRIES };
+        let limit = if is_root { MAX_ENTRIES_THOROUGH } else { self.entry_limit() };
         !has_more_entries_than(disk, &relative_name(folder, working_directory), limit)
+    }
+
+    /// Returns how many files and folders a folder may have to be searched, unless it is itself a root.
+    fn entry_limit(&self) -> usize {
+        if self.fix_use == FixUse::Applied { MAX_ENTRIES_THOROUGH } else { MAX_ENTRIES }
     }
 }
 
-/// Returns `true` if `root` is in a git work tree, and its folder is not the root of that work tree.
-fn is_below_repository_root(root: &str) -> bool {
-    work_tree(root).is_some_and(|repository_root| Some(repository_root) != canonical_folder(root))
+/// Returns the root of the git work tree around `root`, or else the working directory if that contains `root`.
+fn folder_above_root(root: &str) -> Option<PathBuf> {
+    let contains_root =
+        |above: &PathBuf| canonical_folder(root).is_some_and(|folder| folder.starts_with(above));
+    work_tree(root).or_else(|| paths::working_directory().filter(contains_root))
 }
 
-/// Returns the highest folder that may be read for `root`: the root of its git work tree. Returns `root_folder` if
-/// that folder is outside any work tree, or ignored by git.
+/// Returns `true` if the folder of `root` is the root of its git work tree or, outside git, the working directory.
+fn is_outermost_folder(root: &str) -> bool {
+    folder_above_root(root) == canonical_folder(root)
+}
+
+/// Returns the highest folder that may be read for `root`: [`folder_above_root`], or `root_folder` if there is none or
+/// git ignores `root_folder`.
 fn search_boundary(disk: &DiskFiles, root: &str, root_folder: &Path) -> PathBuf {
     // The name only stands for a typical file in the folder, and the file need not exist.
     let is_ignored = || disk.is_ignored(&path::child(&native::from_system(root_folder), "compose.yml"));
-    match work_tree(root) {
-        Some(repository_root) if repository_root == root_folder || !is_ignored() => repository_root,
+    match folder_above_root(root) {
+        Some(above) if above == root_folder || !is_ignored() => above,
         _ => root_folder.to_owned(),
     }
 }

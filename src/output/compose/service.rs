@@ -89,10 +89,8 @@ fn command_field(key: &'static str, words: &[Text], views: &SourceViews<'_>) -> 
 /// Returns the environment variables sorted by name, or `None` if there are none.
 fn environment_field(service: &ComposeService, views: &SourceViews<'_>) -> Option<Field> {
     // A line of a private key in an env file is parsed as the name of a variable, so names can be secret too.
-    let masked_name = |variable: &Variable| {
-        let is_secret = views.secrets.is_part_of_secret(variable.name.as_str(), &variable.name);
-        if is_secret { mask::HIDDEN } else { variable.name.as_str() }.to_owned()
-    };
+    let masked_name =
+        |variable: &Variable| views.secrets.mask_key(variable.name.as_str(), &variable.name).into_owned();
     let mut variables: Vec<_> = service.environment.iter().collect();
     variables.order_by_key(|variable| masked_name(variable));
     variables.dedup_by_key(|variable| masked_name(variable));
@@ -100,16 +98,19 @@ fn environment_field(service: &ComposeService, views: &SourceViews<'_>) -> Optio
     let mut entries = Map::new();
     let mut origins = Vec::new();
     for variable in variables {
-        let value = match &variable.value {
-            Some(text) => {
-                views.secrets.mask_value(variable.name.as_str(), text.as_str(), &text.slice().spans()).into()
-            }
-            None => Value::Null,
-        };
-        entries.insert(masked_name(variable), value);
+        let value = variable.value.as_ref().map(|text| masked_variable(variable.name.as_str(), text, views));
+        entries.insert(masked_name(variable), value.into());
         origins.push(variable.value.as_ref().unwrap_or(&variable.name).span());
     }
     Field::mapping("environment", entries, origins)
+}
+
+/// Returns the `value` of the variable `name`. It is masked as a whole unless it is a Kafka setting or an address,
+/// because nothing is known about the variables of other programs.
+fn masked_variable(name: &str, value: &Text, views: &SourceViews<'_>) -> String {
+    let masked = views.secrets.mask_value(name, value.as_str(), &value.slice().spans());
+    let is_shown = masked.is_empty() || mask::is_setting_or_address(name, &masked);
+    if is_shown { masked.into_owned() } else { mask::HIDDEN.to_owned() }
 }
 
 /// Returns the ports in the long syntax, or `None` if the service declares none.

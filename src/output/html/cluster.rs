@@ -10,7 +10,7 @@ use crate::output::picture::{self, Picture, PictureSize};
 use crate::output::show::{describe_connection, describe_node};
 use crate::output::summary::Checklist;
 use crate::output::xml::text;
-use kraftlint_checks::diagnostic::{Code, mask};
+use kraftlint_checks::diagnostic::Code;
 use kraftlint_checks::report::{Client, Cluster, Node};
 use kraftlint_reading::hash::HashMap;
 use kraftlint_reading::source::Span;
@@ -103,7 +103,6 @@ impl HtmlPage<'_> {
         writeln!(out, "<table id=\"{id}\">\n<tr><th>Setting</th><th>Value</th><th>From</th></tr>")?;
         for setting in node.settings.iter().filter(|setting| setting.origin != "default") {
             let value = self.views.mask_value(&setting.key, &setting.value, setting.span);
-            let value = mask::mask_unless_harmless(&setting.key, &value);
             let location = setting.span.map(|span| self.location(span)).unwrap_or_default();
             let origin = format!("{} {location}", text(&setting.origin.replace('_', " ")));
             writeln!(

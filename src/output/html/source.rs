@@ -1,7 +1,4 @@
 //! Renders the source lines of a finding as HTML: one figure for each label, with secrets masked.
-//!
-//! The lines around a finding are only shown if they are entirely harmless, and never those of scripts, Dockerfiles or
-//! source code.
 
 use std::io;
 use std::ops::Range;
@@ -12,7 +9,7 @@ use crate::names::ShortNames;
 use crate::output::shown::ShownLine;
 use crate::output::xml::text;
 use crate::output::{SourceView, SourceViews, count};
-use kraftlint_checks::diagnostic::{Code, Diagnostic, Label, mask};
+use kraftlint_checks::diagnostic::{Diagnostic, Label, mask};
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::source::Span;
 
@@ -35,18 +32,16 @@ pub(super) fn write(
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
     let mut omitted = finding.labels().count();
-    for (label, is_primary) in drawn_labels(finding) {
+    for label in drawn_labels(finding) {
         omitted -= 1;
         let Some(view) = views.get(label.span.file) else { continue };
         let location = controls.place(text(&views.location(label.span)), label.span);
         let message = prose(&names.shorten_in_finding(finding, &label.message));
         let separator = if message.is_empty() { "" } else { ": " };
-        // KL972 marks a password in `.env`, where the next line may have a part of it, or the previous password.
-        let context_lines = usize::from(is_primary && finding.code != Code::KL972);
         writeln!(
             out,
             "<figure>\n<figcaption><code>{location}</code>{separator}{message}</figcaption>\n<pre>{}</pre>\n</figure>",
-            numbered_lines(view, finding, label.span, context_lines)
+            numbered_line(view, finding, label.span)
         )?;
     }
     if omitted > 0 {
@@ -55,8 +50,8 @@ pub(super) fn write(
     Ok(())
 }
 
-/// Returns the labels to draw, each with whether it is the primary label.
-fn drawn_labels(finding: &Diagnostic) -> impl Iterator<Item = (&Label, bool)> {
+/// Returns the labels to draw.
+fn drawn_labels(finding: &Diagnostic) -> impl Iterator<Item = &Label> {
     let compared = &finding.compared;
     let drawn_count = if compared.len() > MAX_COMPARED_NODES { SAMPLED_NODES } else { compared.len() };
     let mut omitted: HashSet<Span> = compared.iter().skip(drawn_count).map(|(_, span)| *span).collect();
@@ -64,26 +59,19 @@ fn drawn_labels(finding: &Diagnostic) -> impl Iterator<Item = (&Label, bool)> {
     for (_, span) in compared.iter().take(drawn_count) {
         omitted.remove(span);
     }
-    finding.labels().filter(move |(label, _)| !omitted.contains(&label.span)).take(MAX_LABELS)
+    finding
+        .labels()
+        .map(|(label, _)| label)
+        .filter(move |label| !omitted.contains(&label.span))
+        .take(MAX_LABELS)
 }
 
-/// Returns the first line of `span`, and up to `context_lines` lines on each side that are safe to show.
-fn numbered_lines(view: &SourceView<'_>, finding: &Diagnostic, span: Span, context_lines: usize) -> String {
-    let marked_line = view.file.line_of(span.start);
-    let first = marked_line.saturating_sub(context_lines);
-    let last = (marked_line + context_lines).min(view.file.lines().len().saturating_sub(1));
-    let mut html = String::new();
-    for line in (first..=last).filter(|line| *line == marked_line || view.is_safe_as_context(*line)) {
-        let ShownLine { range, is_cut } = view.shown_line(line, finding);
-        html += &format!("<i>{:>4}</i> ", line + 1);
-        if line == marked_line {
-            html += &line_with_mark(view, finding, range, span);
-        } else {
-            html += &masked(view, finding, range.start..range.end.min(range.start + 2 * MAX_PART_BYTES));
-        }
-        html += if is_cut { " …\n" } else { "\n" };
-    }
-    html
+/// Returns the first line of `span`, after its number.
+fn numbered_line(view: &SourceView<'_>, finding: &Diagnostic, span: Span) -> String {
+    let line = view.file.line_of(span.start);
+    let ShownLine { range, is_cut } = view.shown_line(line, finding);
+    let ellipsis = if is_cut { " …" } else { "" };
+    format!("<i>{:>4}</i> {}{ellipsis}\n", line + 1, line_with_mark(view, finding, range, span))
 }
 
 /// Returns the bytes `line` of the file, with a `<mark>` element around the part that `span` covers.

@@ -6,7 +6,6 @@ use serde::Serialize;
 
 use super::answers::{self, JsonAnswer};
 use crate::output::SourceViews;
-use kraftlint_checks::diagnostic::mask;
 use kraftlint_checks::report::{
     Client, Cluster, Connection, Evidence, Formation, Node, Report, Setting, Tolerance, Verdict,
 };
@@ -69,8 +68,8 @@ struct JsonNode<'a> {
     image: Option<&'a str>,
     files: &'a [String],
     cluster_id: Option<&'a str>,
-    listeners: Option<Vec<Cow<'a, str>>>,
-    voters: Option<Vec<Cow<'a, str>>>,
+    listeners: Option<&'a [String]>,
+    voters: Option<&'a [String]>,
     starts: Option<bool>,
     config: &'static str,
     verdicts: Vec<NodeVerdict>,
@@ -247,8 +246,8 @@ fn node_to_json<'a>(node: &'a Node, report: &'a Report, detail: Detail<'_, '_>) 
         image: node.image.as_deref(),
         files: &node.files,
         cluster_id: node.cluster_id.as_deref(),
-        listeners: node.listeners.as_deref().map(mask_addresses),
-        voters: node.voters.as_deref().map(mask_addresses),
+        listeners: node.listeners.as_deref(),
+        voters: node.voters.as_deref(),
         starts: node.starts,
         config: node.config.name(),
         verdicts: node.verdicts.iter().map(verdict_to_json).collect(),
@@ -271,11 +270,6 @@ fn evidence_to_json<'a>(evidence: &'a Evidence, report: &'a Report) -> JsonEvide
         end: location.map(|location| location.end),
         versions: release_names(evidence.versions),
     }
-}
-
-/// Masks the secrets in `addresses`, which may include a URL with a password.
-fn mask_addresses(addresses: &[String]) -> Vec<Cow<'_, str>> {
-    addresses.iter().map(|address| mask::mask_lines(address)).collect()
 }
 
 fn formation_to_json(formation: &Formation) -> JsonFormation<'_> {

@@ -73,7 +73,7 @@ fn describe_listeners(node: &Node, views: &SourceViews<'_>) -> Vec<String> {
             Some(protocol) if protocol != name => format!("{name} {address} ({protocol})"),
             _ => format!("{name} {address}"),
         };
-        lines.push(mask::mask_lines(&line).into_owned());
+        lines.push(line);
     }
     lines
 }
@@ -81,7 +81,7 @@ fn describe_listeners(node: &Node, views: &SourceViews<'_>) -> Vec<String> {
 /// Returns the value of `key` with its secrets masked, or `None` if `node` has no such setting.
 fn masked_setting(node: &Node, key: &str, views: &SourceViews<'_>) -> Option<String> {
     let setting = node.settings.iter().find(|setting| setting.key == key)?;
-    Some(mask::mask_lines(&views.mask_value(key, &setting.value, setting.span)).into_owned())
+    Some(views.mask_value(key, &setting.value, setting.span).into_owned())
 }
 
 /// Returns the value that a `list` such as `A:x,B:y` has for the listener `name`, if any.

@@ -41,7 +41,11 @@ pub(crate) fn differences(answer: &Value) -> Vec<String> {
             let mut text = Vec::new();
             for_tests::compose_json(&resolved, &sources, &path_base, &mut text)
                 .expect("memory takes everything");
-            serde_json::from_slice(&text).expect("what we write is JSON")
+            let mut project: Value = serde_json::from_slice(&text).expect("what we write is JSON");
+            for service in &resolved.project.services {
+                unmask(&mut project["services"][service.name.as_str()], service);
+            }
+            project
         }
     };
     match (&ours["refused"], answer["ok"] == json!(true)) {
@@ -49,6 +53,22 @@ pub(crate) fn differences(answer: &Value) -> Vec<String> {
         (Value::Null, false) => vec![format!("taken, but compose-go refuses it: {}", answer["error"])],
         (why, true) => vec![format!("refused, but compose-go takes it: {why}")],
         (_, false) => Vec::new(),
+    }
+}
+
+/// Puts the values of the variables and commands back into `printed`, because the output masks most of them.
+fn unmask(printed: &mut Value, service: &compose::ComposeService) {
+    for variable in service.environment.iter().rev() {
+        if let (Some(slot), Some(value)) =
+            (printed["environment"].get_mut(variable.name.as_str()), &variable.value)
+        {
+            *slot = value.as_str().into();
+        }
+    }
+    for (key, command) in [("entrypoint", &service.entrypoint), ("command", &service.command)] {
+        if let Some(command) = command {
+            printed[key] = command.words.iter().map(|word| word.as_str()).collect();
+        }
     }
 }
 

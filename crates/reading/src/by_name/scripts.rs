@@ -1,6 +1,7 @@
 //! Recognises the files that contain commands, such as shell scripts, CI pipelines and makefiles, and tells reports from them.
 
 use super::formats::{extension, is_yaml};
+use super::tools::is_project_file;
 use super::{is_any_of, without_number};
 use crate::source::{BYTE_ORDER_MARK, File, Role, is_makefile, path, role_of};
 use crate::words::contains_any;
@@ -69,10 +70,20 @@ pub fn has_commands(file: &str) -> bool {
 
 /// Returns `true` for a name that people give to a saved report, such as `findings.json` or `out`.
 pub fn may_be_report(file: &str) -> bool {
-    const EXTENSIONS: [&str; 10] = ["", "json", "sarif", "rdjson", "xml", "html", "svg", "md", "txt", "log"];
-    let stem = path::file_name(file).split('.').next().unwrap_or("");
+    const EXTENSIONS: [&str; 12] =
+        ["json", "sarif", "rdjson", "xml", "html", "svg", "md", "mmd", "txt", "log", "out", "csv"];
+    let name = path::file_name(file).to_ascii_lowercase();
+    // Any other file without an extension may be a script or an inventory.
+    if !name.contains('.') {
+        let mut words = name.split(['-', '_']);
+        return words.any(|word| {
+            is_any_of(word, &["findings", "notes", "out", "output", "report", "result", "results"])
+        });
+    }
+    let stem = name.split('.').next().unwrap_or("");
     is_any_of(extension(file), &EXTENSIONS)
         && !has_commands(file)
+        && !is_project_file(&name)
         && !is_any_of(stem, &["", "readme", "dockerfile", "containerfile"])
 }
 

@@ -17,6 +17,9 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("a password below its key is masked", below_key),
     ("a private key without backslashes is masked", private_key),
     ("a baseline still hides a finding whose key is now masked", older_baseline),
+    ("show prints only settings and addresses", unknown_values),
+    ("a finding shows no path of a URL, and no other line", around_findings),
+    ("a full-width separator is named, and what follows it is masked", full_width),
 ];
 
 /// No output may have one of these words, of which the passwords consist.
@@ -106,7 +109,8 @@ fn in_compose(c: &mut Complaints) {
 ";
     let compose = format!("{COMPOSE}{variables}{VOLUME}");
     let all = all_outputs("compose", &[("compose.yml", &compose), (".env", "WORD=wombat\n")], c);
-    c.has(&all, &["http://ops:******@proxy:3128", "@errors.example.org/2", "ann@example.org"]);
+    c.has(&all, &["http://**********@proxy:3128", "@errors.example.org/", "https://hooks.example.org/***"]);
+    c.lacks(&all, &["ops:", "ann@"]);
 }
 
 fn in_log(c: &mut Complaints) {
@@ -168,4 +172,86 @@ fn older_baseline(c: &mut Complaints) {
     c.has(&findings(&[]), &["server.properties:9:"]);
     c.lacks(&findings(&[]), &["partitionz"]);
     c.lacks(&findings(&["--baseline", "kraftlint-baseline.json"]), &["server.properties:9:"]);
+}
+
+fn unknown_values(c: &mut Complaints) {
+    let settings = "ssl.trustsore.pssword=quokka\naudit.auth=ann:quokka\naudit.target=ann:quokka wombat@log.example.org\n\
+        audit.peer=quokka:9093,2@wombat\naudit.url=Server=db;Pwd=quokka\nbroker.rack=north\n\
+        sasl.oauthbearer.jwks.endpoint.url=https://id.example.org:8443/quokka?code=wombat\n\
+        super.users=User:ann@EXAMPLE.ORG\n";
+    let folder = folder_with("unknown-settings", &[("server.properties", &format!("{SERVER}{settings}"))]);
+    for args in [
+        &["show"][..],
+        &["show", "--format", "properties"],
+        &["--format", "html"],
+        &["show", "--format", "json"],
+    ] {
+        let shown = output(&folder, args);
+        c.has(
+            &shown,
+            &["north", "https://id.example.org:8443/*", "@log.example.org", "User:ann@EXAMPLE.ORG"],
+        );
+        c.lacks(&shown, &["quokka", "ann:"]);
+    }
+
+    let app = "  shop:
+    image: shop:1
+    command: [sh, -c, redis-cli -a quokka]
+    environment:
+      SESSION_ID: quokka
+      SEED: /wombat
+      REMOTE: quokka@git.example.org
+      DB: jdbc:postgresql://db:5432/wombat
+      CACHE_HOST: cache
+      SPRING_KAFKA_BOOTSTRAP_SERVERS: elm:9092
+      CONSUMER_GROUP_ID: billing
+";
+    let all = all_outputs("unknown-variables", &[("compose.yml", &format!("{COMPOSE}{app}{VOLUME}"))], c);
+    c.has(
+        &all,
+        &["SESSION_ID: \"********\"", "postgresql://db:5432/*", "CACHE_HOST: cache", "GROUP_ID: billing"],
+    );
+}
+
+fn around_findings(c: &mut Complaints) {
+    let server =
+        format!("{SERVER}audit.url=\"https://log.example.org/quokka?code=wombat\"\nbroker.rack=north\n");
+    let folder = folder_with("around", &[("server.properties", &server)]);
+    for (format, _) in run::FORMATS {
+        c.lacks(&output(&folder, &["--format", format]), &WORDS);
+    }
+    let html = output(&folder, &["--format", "html"]);
+    c.has(&html, &["KL014", "https://log.example.org/*"]);
+    c.lacks(&html, &["broker.rack=north"]);
+}
+
+fn full_width(c: &mut Complaints) {
+    let lines = "ssl.key.password＝quokka\nlistener.name.controller.ssl.keystore.password：quokka wombat\n\
+        audit.auth＝quokka=wombat\nssl.truststore.password ＝ quokka\n";
+    let all = all_outputs("full-width", &[("server.properties", &format!("{SERVER}{lines}"))], c);
+    c.has(
+        &all,
+        &[
+            "ssl.key.password is followed by a full-width equals sign",
+            "a full-width colon",
+            "audit.auth＝********",
+        ],
+    );
+    c.has(&all, &["ssl.truststore.password is followed by"]);
+
+    let compose = format!("{COMPOSE}      KAFKA_SSL_KEY_PASSWORD：quokka\n{VOLUME}");
+    let all = all_outputs("full-width-yaml", &[("compose.yml", &compose)], c);
+    c.has(&all, &["KAFKA_SSL_KEY_PASSWORD is followed by a full-width colon"]);
+
+    let compose =
+        format!("{COMPOSE}  shop:\n    image: shop:1\n    environment:\n      - SALT＝quokka\n{VOLUME}");
+    all_outputs("full-width-list", &[("compose.yml", &compose)], c);
+    all_outputs(
+        "full-width-env",
+        &[("compose.yml", &format!("{COMPOSE}{VOLUME}")), (".env", "SALT＝quokka\n")],
+        c,
+    );
+
+    let server = format!("{SERVER}# 注意：rack\nssl.key.password=＝quokka\n");
+    c.lacks(&all_outputs("full-width-value", &[("server.properties", &server)], c), &["is followed by"]);
 }

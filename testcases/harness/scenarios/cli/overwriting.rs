@@ -11,6 +11,8 @@ use crate::harness::support::{Complaints, links};
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("an output does not replace an input", inputs),
     ("an output does not replace an input under another name", other_names),
+    ("an output does not replace the input of another run", other_inputs),
+    ("outside git, a fix spares the other clusters of the working directory", outside_git),
     ("an output replaces an earlier report", earlier_reports),
     ("a safe fix keeps a comment that another run needs", needed_comments),
 ];
@@ -78,6 +80,73 @@ fn other_names(c: &mut Complaints) {
     for name in ["link.txt", "hard.txt", "./stack/../server.properties", absolute.to_str().unwrap()] {
         assert_kept(&folder, "server.properties", &["-o", name], c);
     }
+}
+
+fn other_inputs(c: &mut Complaints) {
+    let folder = project("overwriting-others");
+    run::write(&folder, "checked/server.properties", SERVER);
+    let others = [
+        ("Dockerfile", "FROM apache/kafka\n"),
+        ("hosts", "[all]\nelm\n"),
+        ("report", "#!/bin/sh\n"),
+        ("orders.json", "{\"connector.class\": \"FileStreamSink\"}\n"),
+        ("node.txt", SERVER),
+    ];
+    for (file, text) in others {
+        run::write(&folder, file, text);
+    }
+    links::symlink("stack/compose.yml", &folder.join("link.txt"));
+    let of_project =
+        ["stack/compose.yml", "stack/.env", "stack/up.sh", "stack/README.md", "other.json", "link.txt"];
+    for file in others.map(|(file, _)| file).into_iter().chain(of_project) {
+        let before = fs::read(folder.join(file)).unwrap();
+        for args in [&["-o", file][..], &["--output", &format!("json={file}")], &["graph", "-o", file]] {
+            refused(
+                &run::run(&folder, &[args, &["--isolated", "checked"]].concat()),
+                "is not an earlier report",
+                c,
+            );
+        }
+        c.check(fs::read(folder.join(file)).unwrap() == before, || format!("{file} has changed"));
+    }
+
+    for (file, text) in [("notes.txt", "TODO: tidy up\n"), ("old.json", "{\"old\": true}\n")] {
+        run::write(&folder, file, text);
+        c.equal(file, &0, &run::run(&folder, &["--isolated", "checked", "-o", file]).code);
+    }
+}
+
+fn outside_git(c: &mut Complaints) {
+    let node = |id: u8, voters: &str| {
+        format!(
+            "  n{id}:
+    image: apache/kafka:4.1.0
+    env_file: ../test/shared.env
+    environment:
+      KAFKA_NODE_ID: {id}
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: {voters}
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://n{id}:9092,CONTROLLER://n{id}:9093
+"
+        )
+    };
+    let folder = empty("overwriting-outside-git");
+    let shared = "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=3\n";
+    let live = [1, 2, 3].map(|id| node(id, "1@n1:9093,2@n2:9093,3@n3:9093")).concat();
+    run::write(&folder, "live/compose.yml", format!("services:\n{live}"));
+    run::write(&folder, "test/compose.yml", format!("services:\n{}", node(1, "1@n1:9093")));
+    run::write(&folder, "test/shared.env", shared);
+    let after_fix = |directory: &str, path: &str| {
+        run::run(&folder.join(directory), &["--fix", "--unsafe-fixes", path]);
+        fs::read_to_string(folder.join("test/shared.env")).unwrap()
+    };
+
+    for (directory, path) in [(".", "test"), (".", "test/compose.yml"), ("live", "../test")] {
+        c.equal(path, &shared, &after_fix(directory, path).as_str());
+    }
+    fs::remove_file(folder.join("live/compose.yml")).unwrap();
+    c.has(&after_fix(".", "test"), &["FACTOR=1"]);
 }
 
 fn earlier_reports(c: &mut Complaints) {

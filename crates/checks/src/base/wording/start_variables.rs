@@ -138,11 +138,10 @@ impl<'m> NodeStarts<'m> {
         let value = variables.first()?.value.as_ref()?.as_str();
         let secrets = Secrets::new(self.sources);
         let has_same_harmless_value = |variable: &&StartVariable| {
-            let Some(text) = variable.value.as_ref().filter(|text| text.as_str() == value) else {
-                return false;
-            };
-            secrets.mask_value(&variable.name, value, &text.slice().spans()) == value
-                && is_harmless(variable, value)
+            variable
+                .value
+                .as_ref()
+                .is_some_and(|text| text.as_str() == value && is_harmless(variable, text, &secrets))
         };
         (survives_pasting(value) && variables.iter().all(has_same_harmless_value)).then_some(value)
     }
@@ -267,19 +266,22 @@ fn survives_pasting(value: &str) -> bool {
 ///
 /// The variable's name is not enough to decide that. A variable with a plain name may be used as a password, and one
 /// with an unusual name may only supply an ordinary setting, so the lines that use the variable are checked too.
-fn is_harmless(variable: &StartVariable, value: &str) -> bool {
+fn is_harmless(variable: &StartVariable, text: &Text, secrets: &Secrets<'_>) -> bool {
+    let value = text.as_str();
     let lines = Vec::from_iter(variable.uses.iter().map(|usage| usage.filled_in(value)));
-    if lines.iter().any(|line| !mask::secrets_in_text(line).is_empty()) {
+    if mask::is_secret_key(&variable.name) && mask::mask_value(&variable.name, value) != value
+        || lines.iter().any(|line| !mask::secrets_in_text(line).is_empty())
+    {
         return false;
     }
-    mask::mask_unless_harmless(&variable.name, value) == value
-        || by_name::is_stage(value)
-        || lines.iter().any(|line| has_harmless_key(line, value))
+    let mut keys = vec![variable.name.as_str()];
+    keys.extend(lines.iter().filter_map(|line| key_with_value(line, value)));
+    keys.extend(by_name::is_stage(value).then_some("profile"));
+    keys.iter().any(|key| secrets.mask_value(key, value, &text.slice().spans()) == value)
 }
 
-/// Returns `true` if `line` assigns `value` to a key whose values are known not to be secret.
-fn has_harmless_key(line: &str, value: &str) -> bool {
-    let Some((key, rest)) = line.split_once([':', '=']) else { return false };
-    rest.contains(value)
-        && mask::mask_unless_harmless(key.trim_matches([' ', '-', '"', '\'']), value) == value
+/// Returns the key to which `line` assigns `value`, if any.
+fn key_with_value<'l>(line: &'l str, value: &str) -> Option<&'l str> {
+    let (key, rest) = line.split_once([':', '='])?;
+    rest.contains(value).then(|| key.trim_matches([' ', '-', '"', '\'']))
 }

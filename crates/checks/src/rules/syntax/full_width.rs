@@ -1,9 +1,25 @@
-//! KL013: a full-width comma or colon in a list of addresses or names, as in `broker，controller`.
+//! KL013, KL012: full-width punctuation in a list, as in `broker，controller`, or after a key, as in `node.id＝1`.
 //!
 //! Chinese and Japanese input methods produce these characters. Kafka does not treat them as separators.
 
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::full_width::{self, FullWidthCharacter};
+use kraftlint_reading::full_width::FullWidthSeparator;
+
+/// Returns the finding for a full-width `separator`, which was found in `text`, after the `key` of a property.
+pub(super) fn wrong_separator(
+    code: Code,
+    key: &str,
+    text: &Text,
+    separator: &FullWidthSeparator<'_>,
+) -> Finding {
+    let message = format!("{key} is followed by {} in place of `=`", separator.name);
+    let help = format!(
+        "Replace `{}` with `=`. Kafka only recognises ASCII separators, so it does not get the intended value.",
+        separator.sign
+    );
+    Finding::at(code, text.slice().range(separator.range.clone()), message).label("write `=`").help(help)
+}
 
 /// Returns one finding for all full-width punctuation in the `value` of `key`, or `None` if there is none. `name` is
 /// the key or the variable, as it is written.

@@ -9,6 +9,7 @@ use super::full_width;
 use super::known_keys::is_known;
 use crate::base::prelude::*;
 use kraftlint_model::PropertyFileKind;
+use kraftlint_reading::full_width::find_separator;
 use kraftlint_reading::invisible;
 use kraftlint_reading::properties::Property;
 use kraftlint_reading::source::{File, stand_in};
@@ -31,6 +32,17 @@ pub(crate) fn check(cx: &OneFile<'_>, out: &mut Sink) {
             continue;
         }
 
+        // In `node.id ＝ 1`, the space is the separator, and the sign starts the value.
+        if let Some(sign) = find_separator(property.value.as_str()).filter(|sign| sign.range.start == 0)
+            && cx.sources.text(property.separator).trim().is_empty()
+        {
+            out.push(
+                full_width::wrong_separator(Code::KL013, key, &property.value, &sign)
+                    .key(key)
+                    .caused_by_typo(),
+            );
+            continue;
+        }
         match full_width::check(cx, &property.key, key, &property.value) {
             // For a node, `node_values` reports full-width punctuation in the settings that take effect.
             Some(_) if document.node.is_some() => {}

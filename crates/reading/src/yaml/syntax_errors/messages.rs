@@ -2,11 +2,19 @@
 
 use granit_parser::ErrorKind;
 
+use crate::full_width;
+
 pub(super) const UNCLOSED_QUOTE: &str = "this quote is never closed";
 
 /// The message for a key that the parser reads as the continuation of a multi-line plain scalar.
 pub(super) const KEY_CONTINUES_VALUE: &str = "this line is read as part of the value above: it is indented deeper than the keys \
     above it, or the line above has no `:`";
+
+/// Returns the message for a `line` such as `image：kafka`, or `None` if no full-width separator follows its key.
+pub(super) fn for_full_width_separator(line: &str) -> Option<String> {
+    let separator = full_width::find_separator(line).filter(|separator| !separator.key.is_empty())?;
+    Some(format!("{} is followed by {}; replace it with `:` and a space", separator.key, separator.name))
+}
 
 /// Returns the message for an error whose invalid text begins at `start`, or `None` if kraftlint has none for that kind of error.
 pub(super) fn for_error(kind: &ErrorKind, source: &str, start: usize) -> Option<String> {
@@ -38,6 +46,9 @@ pub(super) fn for_error(kind: &ErrorKind, source: &str, start: usize) -> Option<
             "a `:` is not allowed here: quote the text, or check the indentation of this line"
         }
         ErrorKind::SimpleKeyExpected | ErrorKind::InvalidSimpleKey => {
+            if let Some(message) = for_full_width_separator(rest) {
+                return Some(message);
+            }
             "this line is not `key: value`; add the missing `:`, or delete the line"
         }
         // A value such as `{{ x }}-y` is read as a flow mapping with more text after it.

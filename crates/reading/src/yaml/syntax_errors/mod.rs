@@ -60,6 +60,11 @@ pub(super) fn explain(
         && let Some(scalar) = source.get(scalar_start..offset)
         && let Some((_, last_line)) = scalar.rsplit_once(['\r', '\n'])
     {
+        // The scalar starts with what was meant as the first key of the mapping.
+        if let Some(message) = messages::for_full_width_separator(scalar) {
+            let range = scalar_start..scalar_start + scalar.find(['\r', '\n']).unwrap_or(0);
+            return YamlSyntaxError { range, message, open_delimiter, stops_libyaml: true };
+        }
         let key_start = offset - last_line.trim_start().len();
         let message = messages::KEY_CONTINUES_VALUE.to_owned();
         return YamlSyntaxError {

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use kraftlint_reading::full_width;
 use kraftlint_reading::source::File;
 
 use super::credentials::find_credentials;
@@ -26,5 +27,12 @@ pub fn secrets_in_text(text: &str) -> Vec<Range<usize>> {
     manifests::add_secrets(text, &mut ranges);
     remarks::add_secrets(text, &mut ranges);
     lines::add_secrets(text, &mut ranges);
+    if !text.is_ascii() && text.contains(full_width::SEPARATORS) {
+        // `password＝hush` is meant as an assignment. Two spaces fill up the three bytes of the sign.
+        lines::add_secrets(&text.replace(full_width::SEPARATORS, "  ="), &mut ranges);
+        for range in &mut ranges {
+            *range = text.floor_char_boundary(range.start)..text.ceil_char_boundary(range.end);
+        }
+    }
     merge_ranges(ranges)
 }

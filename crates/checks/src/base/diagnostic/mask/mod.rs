@@ -2,16 +2,15 @@
 //!
 //! There are two lines of defence:
 //!
-//! 1. Text is only shown if it is known to be harmless, if a finding is about it, or if the user asks for it. Any
-//!    other word is *suspect*: it may be a secret. See [`suspect`] and [`harmless`].
+//! 1. Text is only shown if it is known to be harmless, or if a finding is about it. Any other word is *suspect*: it
+//!    may be a secret. See [`suspect`], [`harmless`] and [`mod@private_parts`].
 //! 2. Even in text that is shown, everything that is known to be a secret is hidden. See [`secrets_in_text`].
 //!
 //! Both only look at keys and at the form of the text, so they also work for files that could not be parsed.
 //! [`message`] masks the output of other programs, and [`super::secrets`] masks the secrets that findings quote.
 //!
-//! References such as `${KAFKA_PASSWORD}`, voter lists, image digests, Kerberos principals, email addresses
-//! and the user in `ssh://deploy@host` are shown. A password that has slipped onto the line below its key is
-//! hidden, and so is a comment that Kafka reads as part of a value.
+//! References such as `${KAFKA_PASSWORD}`, voter lists, image digests and Kerberos principals are shown. A password
+//! that has slipped onto the line below its key is hidden, and so is a comment that Kafka reads as part of a value.
 
 mod credentials;
 mod dollar;
@@ -22,11 +21,11 @@ mod leading_key;
 mod lines;
 mod manifests;
 pub(crate) mod message;
+mod private_parts;
 mod ranges;
 mod remarks;
 mod stray_lines;
 mod suspect;
-mod urls;
 mod values;
 
 use std::borrow::Cow;
@@ -37,13 +36,14 @@ pub use harmless::is_ordinary;
 pub(crate) use harmless::is_setting;
 pub use known_secrets::{secrets_in_file, secrets_in_text};
 pub use kraftlint_knowledge::secret::is_secret_key;
+pub use private_parts::private_parts;
 pub use ranges::{merge_ranges, overlapping};
 pub(super) use remarks::has_remark;
 pub use remarks::{comment_in_value, ends_in_remark};
 pub use suspect::{is_configuration, is_harmless_alone, suspect_words};
 pub(crate) use values::mask_part_of_value;
 pub(super) use values::{assigned_tokens, masked_remark};
-pub use values::{mask_unless_harmless, mask_value};
+pub use values::{is_setting_or_address, mask_key, mask_value};
 
 use inline::TextKind;
 use ranges::replace_with_stars;

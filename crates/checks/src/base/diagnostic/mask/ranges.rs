@@ -31,6 +31,12 @@ pub(super) fn shifted(range: Range<usize>, offset: usize) -> Range<usize> {
     offset + range.start..offset + range.end
 }
 
+/// Returns the byte range of `part`, which must be a slice of `text`.
+pub(super) fn range_of(part: &str, text: &str) -> Range<usize> {
+    let start = part.as_ptr().addr() - text.as_ptr().addr();
+    start..start + part.len()
+}
+
 /// Returns `text` with `*` for every character in `ranges`, except line breaks. `ranges` must be sorted and must not
 /// overlap each other.
 pub(super) fn replace_with_stars<'a>(text: &'a str, ranges: &[Range<usize>]) -> Cow<'a, str> {

@@ -5,7 +5,7 @@
 use std::ops::Range;
 
 use kraftlint_knowledge::secret::{has_secret_substring, is_secret_key};
-use kraftlint_reading::by_name;
+use kraftlint_reading::{by_name, full_width};
 
 use super::harmless::{ShownWords, is_keyword_or_command, is_ordinary, is_setting, shown_words_for};
 
@@ -73,7 +73,7 @@ fn classify(line: &str) -> LineKind {
 fn is_setting_line(line: &str, previous: LineKind) -> bool {
     let line = line.strip_prefix("export ").unwrap_or(line).trim_start_matches(['"', '\'']);
     let (key, rest) = line.split_at(line.find(['=', ':', ' ', '\t']).unwrap_or(line.len()));
-    if is_setting(key) || key.ends_with("LoginModule") {
+    if is_setting(key) || key.ends_with("LoginModule") || full_width::find_separator(line).is_some() {
         return true;
     }
 

@@ -57,8 +57,11 @@ fn mask_keys(finding: &mut Diagnostic, secrets: &Secrets<'_>, nearby: &NearbySec
         former_key = Some(mask::HIDDEN.to_owned());
     }
     for (index, key) in finding.keys.iter_mut().enumerate() {
-        if nearby.is_part_of_labelled_secret(key) {
-            let unmasked = std::mem::replace(key, mask::HIDDEN.to_owned());
+        let masked =
+            if nearby.is_part_of_labelled_secret(key) { mask::HIDDEN.into() } else { mask::mask_key(key) };
+        if masked != *key {
+            let masked = masked.into_owned();
+            let unmasked = std::mem::replace(key, masked);
             if index == 0 {
                 former_key = Some(unmasked);
             }

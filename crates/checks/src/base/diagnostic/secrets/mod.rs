@@ -15,6 +15,7 @@ use std::ops::Range;
 use super::mask;
 pub(crate) use findings::hide_earlier_remarks;
 pub(super) use findings::mask_finding;
+use kraftlint_reading::full_width;
 use kraftlint_reading::source::{File, FileId, Sources, Span, stand_in};
 use kraftlint_reading::text::{HOLE, Text};
 
@@ -56,6 +57,14 @@ impl<'s> Secrets<'s> {
         self.mask_secret_parts(value, spans, mask::mask_value(key, value))
     }
 
+    /// Returns `key`, which is written as `name`, with any secret in it masked.
+    pub fn mask_key<'k>(&self, key: &'k str, name: &Text) -> Cow<'k, str> {
+        match mask::mask_key(key) {
+            Cow::Borrowed(_) if self.is_part_of_secret(key, name) => mask::HIDDEN.into(),
+            masked => masked,
+        }
+    }
+
     /// Returns the name of a topic, with any secret masked that a variable has put into it.
     pub fn mask_topic_name<'t>(&self, name: &'t Text) -> Cow<'t, str> {
         self.mask_secret_parts(name.as_str(), &name.slice().spans(), name.as_str().into())
@@ -76,7 +85,7 @@ impl<'s> Secrets<'s> {
         address.to_owned()
     }
 
-    /// Returns `true` if `key`, which is written as `name`, is itself part of a secret.
+    /// Returns `true` if `key`, which is written as `name`, is itself part of a secret, or may contain one.
     ///
     /// A parser takes a line of a private key, or a password on a line of its own, for the key of a setting.
     /// A key that Kafka knows is never treated as a secret.
@@ -84,7 +93,8 @@ impl<'s> Secrets<'s> {
         let span = name.span();
         // A key that a chart or an image adds for a secret is written nowhere, so it has the span of its value.
         let is_generated = || mask::is_secret_key(key) && !self.sources.text(span).contains(key);
-        !is_kafka_key(key) && !self.overlapping(span.file, span.range()).is_empty() && !is_generated()
+        full_width::find_separator(key).is_some()
+            || !is_kafka_key(key) && !self.overlapping(span.file, span.range()).is_empty() && !is_generated()
     }
 
     /// Masks in `shown`, a form of `value`, the text of each of the `spans` that is inside a secret. Masks everything

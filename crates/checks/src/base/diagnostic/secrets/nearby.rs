@@ -26,7 +26,8 @@ pub struct NearbySecrets {
     /// Whether a labelled secret starts with a number, which a message may show in another form: YAML reads `0123`
     /// as 83.
     has_labelled_number: bool,
-    /// Texts to replace by another text: remarks after a value, such as comments, and topic names with a secret.
+    /// Texts to replace by another text: remarks after a value, the private parts of addresses, and topic names
+    /// with a secret.
     replacements: Vec<Replacement>,
 }
 
@@ -189,7 +190,7 @@ impl NearbySecrets {
         self.replacements.push(Replacement { original, masked });
     }
 
-    fn replace_all_spellings(&mut self, written: &str, masked: &str) {
+    pub(super) fn replace_all_spellings(&mut self, written: &str, masked: &str) {
         for spelling in spellings(written) {
             self.add_replacement(spelling, masked.to_owned());
         }

@@ -63,19 +63,31 @@ impl NearbySearch {
         }
     }
 
-    /// Collects the parts of `line` that may be secret: a comment after the value, and tokens as in `-Dsalt=x7Kq2mPz`.
-    /// A message may quote a whole value, although it is only about one option in that value.
+    /// Collects the parts of `line` that may be secret: a comment after the value, tokens as in `-Dsalt=x7Kq2mPz`, and
+    /// private parts, such as the path of a URL. A message may quote a whole value, although it is only about a
+    /// piece of it.
     ///
-    /// `line_offset` and `label_start` are offsets in the file. The token at the label may be shown.
+    /// `line_offset` and `label_start` are offsets in the file. The token or part at the label may be shown.
     fn add_suspect_text(&mut self, line: &str, line_offset: usize, label_start: usize) {
         if let Some((written, shown)) = mask::masked_remark(line) {
             self.nearby.add_remark(written, &shown);
         }
-        for token in mask::assigned_tokens(line).into_iter().take(MAX_SECRETS_PER_LABEL) {
-            let is_labelled = (line_offset + token.start..line_offset + token.end).contains(&label_start);
-            if !is_labelled && let Some(text) = line.get(token) {
-                self.nearby.add_token(text);
-            }
+        let is_unlabelled =
+            |part: &Range<usize>| !(line_offset + part.start..line_offset + part.end).contains(&label_start);
+        for token in mask::assigned_tokens(line).into_iter().take(MAX_SECRETS_PER_LABEL).filter(is_unlabelled)
+        {
+            self.nearby.add_token(line.get(token).unwrap_or(""));
+        }
+        for part in mask::private_parts(line).into_iter().take(MAX_SECRETS_PER_LABEL).filter(is_unlabelled) {
+            // A part such as `kafka` may also be prose, so it is only replaced together with the text around it.
+            let before =
+                line.get(line.floor_char_boundary(part.start.saturating_sub(3))..part.start).unwrap_or("");
+            let (private, after) = (line.get(part.clone()).unwrap_or(""), line.get(part.end..).unwrap_or(""));
+            let after = if after.starts_with('@') { "@" } else { "" };
+            self.nearby.replace_all_spellings(
+                &format!("{before}{private}{after}"),
+                &format!("{before}{}{after}", mask::HIDDEN),
+            );
         }
     }
 

@@ -16,6 +16,7 @@ use super::{cost, intent};
 use crate::base::prelude::*;
 use kraftlint_knowledge::kafka::accepted_values;
 use kraftlint_knowledge::kafka::catalog::NearestKey;
+use kraftlint_reading::full_width;
 
 /// Returns a finding for a setting whose key is not in the catalog, or `None` if the key may be deliberate.
 ///
@@ -53,6 +54,8 @@ fn is_exempt(owner: &SettingsOwner<'_>, setting: &Setting) -> bool {
         "logs.dir" => value.trim() == "/opt/bitnami/kafka/logs",
         // Kafka Streams has this key, and so do applications that create topics.
         "replication.factor" => !owner.is_server(),
+        // KL012 or KL018 names the sign in `node.id＝1`.
+        key if full_width::find_separator(key).is_some() => true,
         // A single word without a value is a stray line, which KL012 reports.
         key => value.is_empty() && !key.contains('.'),
     }

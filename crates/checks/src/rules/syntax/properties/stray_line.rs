@@ -4,12 +4,14 @@
 
 use super::trailing_comment;
 use crate::base::prelude::*;
+use crate::rules::syntax::full_width;
 use crate::rules::syntax::known_keys::{is_free_text, is_known};
 use kraftlint_knowledge::kafka::placeholder;
 use kraftlint_model::PropertyFileKind;
+use kraftlint_reading::full_width::find_separator;
 use kraftlint_reading::properties::Property;
 
-/// Returns a finding for a line that starts with `--override`, or that is a single unknown word.
+/// Returns a finding for a line that starts with `--override`, has a full-width separator, or is a single unknown word.
 pub(super) fn check_not_a_setting(kind: PropertyFileKind, property: &Property) -> Option<Finding> {
     if property.key.as_str() == "--override" {
         let message = "--override is an option of the start script, not part of a setting";
@@ -17,6 +19,11 @@ pub(super) fn check_not_a_setting(kind: PropertyFileKind, property: &Property) -
             "Remove --override, so that the line starts with the key. As written, Kafka ignores the line.",
         );
         return Some(finding);
+    }
+    if let Some(sign) = find_separator(property.key.as_str())
+        && (is_known(kind, sign.key) || sign.key.contains('.'))
+    {
+        return Some(full_width::wrong_separator(Code::KL012, sign.key, &property.key, &sign));
     }
     if !is_stray_word(kind, property) {
         return None;

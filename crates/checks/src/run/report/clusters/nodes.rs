@@ -52,7 +52,7 @@ pub(super) fn report_node(
     report::Node {
         releases_from: node.release_evidence.iter().map(report_evidence).collect(),
         image: node.image.facts.name().map(str::to_owned),
-        cluster_id: cluster_id.map(|id| mask::mask_unless_harmless("cluster.id", id).into_owned()),
+        cluster_id: cluster_id.map(|id| mask::mask_value("cluster.id", id).into_owned()),
         cluster_id_origin: if detail >= Detail::Settings { cluster_id_origin(node) } else { None },
         listeners: listeners(node),
         starts: startup.starts_on(node.versions).filter(|starts| !(is_before_catalog && *starts)),
@@ -146,6 +146,6 @@ pub(super) fn voters(node: &Node) -> Option<Vec<String>> {
 /// Returns the entries of a list setting, with secrets masked. Returns `None` if it is not set, or partly unknown.
 fn list_entries(node: &Node, key: &str) -> Option<Vec<String>> {
     let value = node.settings.get(key)?.value.slice();
-    let masked = Text::decoded(mask::mask_unless_harmless(key, value.known_str()?), value.span());
+    let masked = Text::decoded(mask::mask_value(key, value.known_str()?), value.span());
     Some(list::non_empty_elements(masked.slice()).map(|entry| entry.as_str().to_owned()).collect())
 }

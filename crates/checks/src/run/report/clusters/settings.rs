@@ -1,6 +1,6 @@
 //! Lists a node's settings for the report. An unknown part of a key or value is shown as `${…}`.
 
-use crate::base::diagnostic::{Secrets, mask};
+use crate::base::diagnostic::Secrets;
 use crate::base::prelude::*;
 use crate::base::report;
 use crate::base::settings::Detail;
@@ -34,11 +34,7 @@ pub(super) fn report_settings(node: &Node, secrets: &Secrets<'_>, detail: Detail
 fn explicit_setting(node: &Node, setting: &Setting, secrets: &Secrets<'_>) -> report::Setting {
     let is_from_image = setting.origin == SettingOrigin::Image;
     report::Setting {
-        key: if secrets.is_part_of_secret(setting.key(), &setting.name) {
-            mask::HIDDEN.to_owned()
-        } else {
-            setting.key().replace(HOLE, "${…}")
-        },
+        key: secrets.mask_key(setting.key(), &setting.name).replace(HOLE, "${…}"),
         value: setting.value.as_str().replace(HOLE, "${…}"),
         origin: if is_from_image && node.operator_member.is_some() {
             "operator"

@@ -40,7 +40,7 @@ pub(super) fn is_variable(text: &str) -> bool {
         || text.strip_prefix(HOLE) == Some("")
 }
 
-pub(super) fn is_voter_id(text: &str) -> bool {
+pub(in crate::base::diagnostic::mask) fn is_voter_id(text: &str) -> bool {
     text.parse::<i32>().is_ok() || is_variable(text)
 }
 
@@ -65,7 +65,7 @@ pub(super) fn starts_with_host_and_port(address: &str) -> bool {
 
 /// Returns `true` if `text` starts with a host, or leaves the host out as `:9092` and `/database` do. A number is not a
 /// host: `kafka1:9093@1` is a reversed voter.
-pub(super) fn starts_with_host(text: &str) -> bool {
+pub(in crate::base::diagnostic::mask) fn starts_with_host(text: &str) -> bool {
     match leading_name(text) {
         "" => text.starts_with(|c: char| c.is_alphabetic() || c == HOLE || "[${<%/:@".contains(c)),
         name => name.parse::<u32>().is_err(),
@@ -73,7 +73,7 @@ pub(super) fn starts_with_host(text: &str) -> bool {
 }
 
 /// Returns `true` if `text` starts with the digest of an image, or with a variable such as `${KAFKA_DIGEST}`.
-pub(super) fn starts_with_digest(text: &str) -> bool {
+pub(in crate::base::diagnostic::mask) fn starts_with_digest(text: &str) -> bool {
     let variable = text.strip_prefix('$').map(|name| leading_name(name.trim_start_matches('{')));
     ["sha256:", "sha384:", "sha512:"].iter().any(|algorithm| text.starts_with(algorithm))
         || variable.is_some_and(|name| name.to_ascii_uppercase().contains("DIGEST"))

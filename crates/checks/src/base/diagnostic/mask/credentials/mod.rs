@@ -12,10 +12,12 @@ use std::ops::Range;
 use kraftlint_knowledge::secret::is_reference;
 
 use super::harmless::is_ordinary;
+use super::ranges::range_of;
 use forms::{
-    is_host_char, is_port, is_variable, is_voter_id, leading_name, split_scheme, split_user_and_password,
-    starts_with_digest, starts_with_host, starts_with_host_and_port, starts_with_port,
+    is_host_char, is_port, is_variable, leading_name, split_scheme, split_user_and_password,
+    starts_with_host_and_port, starts_with_port,
 };
+pub(super) use forms::{is_voter_id, starts_with_digest, starts_with_host};
 
 /// After one of these words and a colon, `name@domain` is a principal or an email address: `User:ann@EXAMPLE.ORG`.
 const PRINCIPAL_PREFIXES: [&str; 6] = ["User", "Group", "RULE", "email", "mailto", "serviceAccount"];
@@ -25,14 +27,9 @@ const LONGEST_VOTER_ID: usize = 5;
 
 /// Returns the byte ranges of the credentials in `text`, in order. No range spans several lines.
 pub(crate) fn find_credentials(text: &str) -> Vec<Range<usize>> {
-    let mut ranges = Vec::new();
-    for address in addresses::addresses_with_at_sign(text) {
-        let Some(secret) = secret_in_address(address).and_then(literal_part) else { continue };
-        // `secret` is a slice of `text`.
-        let start = secret.as_ptr().addr() - text.as_ptr().addr();
-        ranges.push(start..start + secret.len());
-    }
-    ranges
+    let addresses = addresses::addresses_with_at_sign(text).into_iter();
+    let secrets = addresses.filter_map(|address| secret_in_address(address).and_then(literal_part));
+    secrets.map(|secret| range_of(secret, text)).collect()
 }
 
 /// Returns the password or token in `address`, or `None` if it has none.
@@ -90,7 +87,7 @@ fn is_token(scheme: &str, user: &str) -> bool {
 
 /// Splits `address` at its last `@`, skipping placeholders such as `@HOST@` and `@kafka.host@`. Returns `None` if no
 /// other `@` remains.
-fn split_at_host(address: &str) -> Option<(&str, &str)> {
+pub(super) fn split_at_host(address: &str) -> Option<(&str, &str)> {
     let mut rest = address;
     loop {
         let (before, after) = rest.rsplit_once('@')?;

@@ -17,7 +17,7 @@ static SETTINGS: LazyLock<HashSet<&str>> =
     LazyLock::new(|| ConfigScope::ALL.into_iter().flat_map(catalog::keys).collect());
 
 /// The endings of keys whose values may look random, but are public.
-const PUBLIC_IDENTIFIERS: [&str; 9] = [
+const PUBLIC_IDENTIFIERS: [&str; 10] = [
     "cluster.id",
     "clusterid",
     "directory.id",
@@ -27,6 +27,7 @@ const PUBLIC_IDENTIFIERS: [&str; 9] = [
     "tag",
     "version",
     "hostname",
+    "super.users",
 ];
 
 /// The last words of harmless keys, in the singular. They come from Compose, Kubernetes, systemd, certificates and the
@@ -37,17 +38,24 @@ static HARMLESS_FIELDS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
      domain driver drop enable enabled endpoint expose extends factor file filename folder format group guarantee home host id ignore include instance \
      interval ip keyalg keystore kind kraft l label level limit link listener location mechanism memory method mode name namespace network \
      node o on operation operator ou owner partition path period platform policy pool port prefix principal profile protocol provider \
-     published rack realm regex registry replica require reset restart role san selector serializer server service size source src st \
+     published rack realm regex registry release replica require reset restart role san selector serializer server service size source src st \
      state storage strategy subnet target timeout tmpfs topic transform truststore type uri url user username volume want zone"
         .split(' ')
         .collect()
 });
+
+/// The last words of keys whose values are addresses, even without a scheme or a port.
+const ADDRESS_FIELDS: [&str; 7] = ["address", "endpoint", "host", "server", "target", "uri", "url"];
 
 /// Returns which words of the value of `key` may be shown. `key` may be a setting, a variable, a field or an option, in
 /// any spelling and with any prefix.
 pub(in crate::base::diagnostic::mask) fn shown_words_for(key: &str) -> ShownWords {
     // In a JAAS entry, `user_alice` holds the password of alice.
     if key.len() > LONGEST_KEY || key.starts_with("user_") || key.starts_with("user-") || is_secret_key(key) {
+        return ShownWords::SelfEvident;
+    }
+    // An option with one letter, such as `-c`, means something else to each program.
+    if key.len() == 2 && key.starts_with('-') {
         return ShownWords::SelfEvident;
     }
     let name = to_dotted_name(key);
@@ -61,8 +69,24 @@ pub(in crate::base::diagnostic::mask) fn shown_words_for(key: &str) -> ShownWord
 
 /// Returns `true` if the dotted `name` ends in a Kafka setting or a public identifier, as `kafka.cfg.node.id` does.
 fn ends_in_public_setting(name: &str) -> bool {
-    let mut endings = std::iter::successors(Some(name), |name| Some(name.split_once('.')?.1));
-    endings.any(|ending| SETTINGS.contains(ending) || PUBLIC_IDENTIFIERS.contains(&ending))
+    endings(name).any(|ending| SETTINGS.contains(ending) || PUBLIC_IDENTIFIERS.contains(&ending))
+}
+
+/// Returns `true` if `key` is a Kafka setting in any spelling and with any prefix, such as `CONNECT_GROUP_ID`.
+pub(in crate::base::diagnostic::mask) fn names_setting(key: &str) -> bool {
+    may_hold_servers(key) || endings(&to_dotted_name(key)).any(|ending| SETTINGS.contains(ending))
+}
+
+/// Returns `true` if `key` ends in one of the [`ADDRESS_FIELDS`], in the singular or the plural.
+pub(in crate::base::diagnostic::mask) fn names_address(key: &str) -> bool {
+    let name = to_dotted_name(key);
+    let last_word = name.rsplit('.').next().unwrap_or("");
+    ADDRESS_FIELDS.iter().any(|field| matches!(last_word.strip_prefix(field), Some("" | "s" | "es")))
+}
+
+/// Returns the dotted `name`, and what follows each of its dots.
+fn endings(name: &str) -> impl Iterator<Item = &str> {
+    std::iter::successors(Some(name), |name| Some(name.split_once('.')?.1))
 }
 
 /// Returns `true` if `word` is one of the [`HARMLESS_FIELDS`], in the singular or the plural.

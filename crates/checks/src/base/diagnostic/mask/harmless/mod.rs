@@ -5,9 +5,9 @@ mod ordinary;
 mod self_evident;
 
 pub(crate) use keys::is_setting;
-pub(super) use keys::{is_cluster_id, is_option, shown_words_for};
-pub(super) use ordinary::is_name_with_digits;
+pub(super) use keys::{is_cluster_id, is_option, names_address, names_setting, shown_words_for};
 pub use ordinary::is_ordinary;
+pub(super) use ordinary::{is_address, is_name_with_digits};
 pub(super) use self_evident::{is_keyword_or_command, is_self_evident};
 
 /// Which words may be shown in a place, from the fewest to the most.

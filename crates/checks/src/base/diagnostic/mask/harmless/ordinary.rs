@@ -41,7 +41,7 @@ pub(in crate::base::diagnostic::mask) fn is_name_with_digits(word: &str) -> bool
 
 /// Returns `true` for `host:9092`, also as a voter (`1@host:9093`) or a listener (`SSL://host:9092`). The port must
 /// have at least four digits.
-pub(super) fn is_address(word: &str) -> bool {
+pub(in crate::base::diagnostic::mask) fn is_address(word: &str) -> bool {
     let address = address::without_scheme(word);
     let address = match address.split_once('@') {
         Some((voter_id, rest)) if voter_id.parse::<u32>().is_ok() => rest,

@@ -64,8 +64,10 @@ const KNOWN_PREFIXES: &[&str] = &[
 /// Returns `true` if `word` is harmless under any key: syntax, a small number, a variable, an address, a path, a class
 /// or a tool. The caller must have checked that `word` is [ordinary](super::is_ordinary).
 pub(in crate::base::diagnostic::mask) fn is_self_evident(word: &str) -> bool {
-    // The text before an `@` may be credentials, unless it is the id of a voter.
-    if word.rsplit_once('@').is_some_and(|(before, _)| before.contains(char::is_alphabetic)) {
+    // The text before an `@` may be credentials, unless it is the id of a voter or is already masked.
+    if word.rsplit_once('@').is_some_and(|(before, _)| before.contains(char::is_alphabetic))
+        && !word.contains("://*")
+    {
         return false;
     }
     let has_at_most_one_letter_or_digit = word.chars().filter(|c| c.is_alphanumeric()).nth(1).is_none();

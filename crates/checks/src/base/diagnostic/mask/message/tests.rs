@@ -18,6 +18,8 @@ fn a_log_stays_readable() {
         "java.net.UnknownHostException: quokka: Name or service not known",
         "Invalid cluster.id in: /var/lib/quokka/meta.properties. Expected q1Sh-9_ISia_zwGINzRvyQ, but read Zk3vQ8wYTe6nB1xHc5RaLg",
         "Principal = User:ann is Denied operation = READ from host = 10.0.0.7 on resource = Topic:LITERAL:orders",
+        "Check if the quorum configuration is up to date, or wipe out the local state file if necessary",
+        "Halting because the log directory went offline",
         "Topic quokkas not present in metadata after 60000 ms.",
         "java.io.IOException: keystore password was incorrect",
         "SaslAuthenticationException: Authentication failed: Invalid username or password (kafka.server.BrokerServer)",

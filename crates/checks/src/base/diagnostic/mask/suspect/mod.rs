@@ -52,7 +52,11 @@ pub(super) fn words_in_value(key: &str, value: &str, minimum: ShownWords) -> Vec
     let remark_start = remarks::start_in_value(key, value).unwrap_or(value.len());
     let (value, remark) = value.split_at(remark_start);
 
-    let shown = minimum.max(shown_words_for(key));
+    let shown = match shown_words_for(key) {
+        // A connection string, such as `Server=db;Pwd=hush`, has keys of its own.
+        ShownWords::Ordinary if value.contains('=') && value.contains(';') => minimum,
+        shown => shown.max(minimum),
+    };
     let is_harmless = shown == ShownWords::Everything || is_cluster_id(key, value);
     let mut words = if is_harmless { Vec::new() } else { WordScanner::showing(shown).scan(value) };
     words.extend(words_in_remark(remark).into_iter().map(|word| shifted(word, remark_start)));

@@ -128,8 +128,6 @@ impl WordScanner {
             "value" => std::mem::take(&mut self.shown_for_named_value),
             // The base image of a Dockerfile.
             "FROM" => ShownWords::Everything,
-            // An option with one letter, such as `-c`, means something else to each program.
-            _ if key.len() == 2 && key.starts_with('-') => ShownWords::SelfEvident,
             _ => shown_words_for(key),
         };
         Value { key, shown, ..Value::default() }
