@@ -253,5 +253,6 @@ fn full_width(c: &mut Complaints) {
     );
 
     let server = format!("{SERVER}# 注意：rack\nssl.key.password=＝quokka\n");
-    c.lacks(&all_outputs("full-width-value", &[("server.properties", &server)], c), &["is followed by"]);
+    let all = all_outputs("full-width-value", &[("server.properties", &server)], c);
+    c.lacks(&all, &["is followed by"]);
 }

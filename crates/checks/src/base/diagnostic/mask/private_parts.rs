@@ -99,8 +99,10 @@ fn path_and_query(address: &str) -> Option<&str> {
     let delimiters: &[char] = if address.starts_with('/') { &['?'] } else { &['/', '?', '#', ';'] };
     // In `bus/send?to=ann@example.org`, the `@` may be in the query or after a password, so both sides are hidden.
     let (_, rest) = address.split_once(delimiters)?;
-    // `bus/9092` is a mistyped port, which findings must be able to show.
-    rest.parse::<u16>().is_err().then_some(rest)
+    // If the port comes last, as in `bus/9092` or `ann:tu/lip@bus:9092`, the delimiter does not start a path.
+    let ends_in_port =
+        !rest.contains('=') && rest.rsplit(':').next().is_some_and(|port| port.parse::<u16>().is_ok());
+    (!ends_in_port).then_some(rest)
 }
 
 /// Returns `true` if `word` starts with a domain or with a host and its port, unlike the relative path `conf/kafka`.
@@ -131,6 +133,7 @@ mod tests {
             ("QUORUM=1@a:9093,2@b:9093", &[]),
             ("controller.quorum.voters=a:9093,2@b:9093", &[]),
             ("listeners=A://@HOST@:9092;B://bus/9093", &[]),
+            ("listeners=A://app/bus:9094", &[]),
             ("super.users=User:ann@EXAMPLE.ORG", &[]),
             ("docker run apache/kafka@sha256:0a1b", &[]),
             ("target: conf/kafka", &[]),

@@ -25,6 +25,10 @@ pub fn mask_value<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
     if is_secret_key(key) || key.starts_with("user_") || full_width::find_separator(key).is_some() {
         return if value.is_empty() || is_reference(value) { value.into() } else { HIDDEN.into() };
     }
+    // In `node.id ＝ 1`, the space is the separator, and the sign starts the value.
+    if full_width::find_separator(value).is_some_and(|separator| separator.range.start == 0) {
+        return mask_key(value);
+    }
     // Addresses come first, so that a token in the path does not make the host suspect too.
     match replace_with_stars(value, &hidden_in_addresses(key, value)) {
         Cow::Borrowed(value) => mask_words(key, value),
