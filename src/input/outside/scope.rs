@@ -61,7 +61,9 @@ pub(super) struct SurveyExtent {
 impl SurveyScope {
     /// Returns `true` if the run may have missed a file that starts a cluster.
     pub(super) fn is_partial(&self) -> bool {
-        self.roots.iter().any(|root| !self.sees_whole_folder(root) || !is_outermost_folder(root))
+        self.roots
+            .iter()
+            .any(|root| !self.sees_whole_folder(root) || outermost_folder(root) != canonical_folder(root))
     }
 
     /// Returns `true` if `root` is a folder, and no option leaves out any of its files.
@@ -98,9 +100,14 @@ impl SurveyScope {
                 .last();
             is_cut_short |= top != Some(&boundary);
 
+            // No search upwards from a root such as `../dev` reaches the working directory.
+            let adds_working_directory =
+                outermost_folder(root).is_none() && !has_more_entries_than(&disk, ".", self.entry_limit());
+            top_folders.extend(adds_working_directory.then(|| ".".to_owned()));
+
             match top {
                 // The run has already read everything that the search would find.
-                Some(top) if top == folder && self.sees_whole_folder(root) => {}
+                Some(top) if top == folder && self.sees_whole_folder(root) && !adds_working_directory => {}
                 Some(top) => top_folders.push(relative_name(top, working_directory)),
                 // Even the root's own folder is too large. An overlay is usually next to its base file, so search the
                 // folder without its subfolders.
@@ -112,12 +119,6 @@ impl SurveyScope {
             if top.is_some() || !fs::is_dir(root) {
                 covered_root_folders.push(folder);
             }
-        }
-
-        // A root such as `../dev` is not below the working directory, so no search upwards has reached that.
-        let is_elsewhere = |root: &String| work_tree(root).is_none() && folder_above_root(root).is_none();
-        if self.roots.iter().any(is_elsewhere) && !has_more_entries_than(&disk, ".", self.entry_limit()) {
-            top_folders.push(".".to_owned());
         }
 
         SurveyExtent {
@@ -152,24 +153,25 @@ impl SurveyScope {
     }
 }
 
-/// Returns the root of the git work tree around `root`, or else the working directory if that contains `root`.
-fn folder_above_root(root: &str) -> Option<PathBuf> {
-    let contains_root =
-        |above: &PathBuf| canonical_folder(root).is_some_and(|folder| folder.starts_with(above));
-    work_tree(root).or_else(|| paths::working_directory().filter(contains_root))
+/// Returns the root of the git work tree around `root`. Outside git, returns the working directory or the folder of
+/// `root`, whichever contains the other, and `None` if neither does.
+fn outermost_folder(root: &str) -> Option<PathBuf> {
+    if let Some(repository_root) = work_tree(root) {
+        return Some(repository_root);
+    }
+    let (folder, working_directory) = (canonical_folder(root)?, paths::working_directory()?);
+    if folder.starts_with(&working_directory) {
+        return Some(working_directory);
+    }
+    working_directory.starts_with(&folder).then_some(folder)
 }
 
-/// Returns `true` if the folder of `root` is the root of its git work tree or, outside git, the working directory.
-fn is_outermost_folder(root: &str) -> bool {
-    folder_above_root(root) == canonical_folder(root)
-}
-
-/// Returns the highest folder that may be read for `root`: [`folder_above_root`], or `root_folder` if there is none or
+/// Returns the highest folder that may be read for `root`: [`outermost_folder`], or `root_folder` if there is none or
 /// git ignores `root_folder`.
 fn search_boundary(disk: &DiskFiles, root: &str, root_folder: &Path) -> PathBuf {
     // The name only stands for a typical file in the folder, and the file need not exist.
     let is_ignored = || disk.is_ignored(&path::child(&native::from_system(root_folder), "compose.yml"));
-    match folder_above_root(root) {
+    match outermost_folder(root) {
         Some(above) if above == root_folder || !is_ignored() => above,
         _ => root_folder.to_owned(),
     }
