@@ -51,7 +51,9 @@ fn parts_of_addresses<'v>(key: &str, value: &'v str) -> Vec<&'v str> {
         // `-Dpush.host=ann@bus` has a key of its own.
         let (key, word) =
             word.split_once('=').filter(|(key, _)| !key.contains([':', '@'])).unwrap_or((key, word));
-        parts.extend(user_info(word).filter(|_| may_have_user(key)));
+        // Neither `}}:9093,2@bus` in a template nor `VOTERS-1@bus` has a user.
+        let is_user = |user: &&str| user.starts_with(char::is_alphanumeric) && may_have_user(user);
+        parts.extend(user_info(word).filter(|user| may_have_user(key) && is_user(user)));
         parts.extend(path_and_query(word).filter(|_| starts_with_server(word) && names_address(key)));
     }
 

@@ -64,7 +64,7 @@ impl NearbySearch {
     }
 
     /// Collects the parts of `line` that may be secret: a comment after the value, tokens as in `-Dsalt=x7Kq2mPz`, and
-    /// private parts, such as the path of a URL. A message may quote a whole value, although it is only about a
+    /// private parts, such as the query of a URL. A message may quote a whole value, although it is only about a
     /// piece of it.
     ///
     /// `line_offset` and `label_start` are offsets in the file. The token or part at the label may be shown.
@@ -79,16 +79,23 @@ impl NearbySearch {
             self.nearby.add_token(line.get(token).unwrap_or(""));
         }
         for part in mask::private_parts(line).into_iter().take(MAX_SECRETS_PER_LABEL).filter(is_unlabelled) {
-            // A part such as `kafka` may also be prose, so it is only replaced together with the text around it.
-            let before =
-                line.get(line.floor_char_boundary(part.start.saturating_sub(3))..part.start).unwrap_or("");
-            let (private, after) = (line.get(part.clone()).unwrap_or(""), line.get(part.end..).unwrap_or(""));
-            let after = if after.starts_with('@') { "@" } else { "" };
-            self.nearby.replace_all_spellings(
-                &format!("{before}{private}{after}"),
-                &format!("{before}{}{after}", mask::HIDDEN),
-            );
+            self.add_private_part(line, part);
         }
+    }
+
+    /// Adds a private `part` of `line`. A text only quotes the path of a URL in a line to paste, which must be complete,
+    /// so only its query is added.
+    fn add_private_part(&mut self, line: &str, mut part: Range<usize>) {
+        let text = |range: Range<usize>| line.get(range).unwrap_or("");
+        let after = if text(part.end..line.len()).starts_with('@') { "@" } else { "" };
+        if after.is_empty() && text(0..part.start).ends_with('/') {
+            let Some(question_mark) = text(part.clone()).find('?') else { return };
+            part.start += question_mark + 1;
+        }
+        // A part such as `kafka` may also be prose, so it is only replaced together with the text around it.
+        let before = text(line.floor_char_boundary(part.start.saturating_sub(3))..part.start);
+        let written = format!("{before}{}{after}", text(part));
+        self.nearby.replace_all_spellings(&written, &format!("{before}{}{after}", mask::HIDDEN));
     }
 
     fn finish(mut self, secrets: &Secrets<'_>) -> NearbySecrets {
