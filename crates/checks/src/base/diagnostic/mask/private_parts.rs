@@ -57,10 +57,16 @@ fn parts_of_addresses<'v>(key: &str, value: &'v str) -> Vec<&'v str> {
         parts.extend(path_and_query(word).filter(|_| starts_with_server(word) && names_address(key)));
     }
 
-    // The key allows all ordinary words, and a password may have spaces: `ann:two words@bus`.
-    if names_address(key) && !value.contains(" #") {
-        let value = value.trim_start_matches(WORD_SEPARATORS);
-        parts.extend(user_info(address::without_scheme(value)).filter(|user| user.contains(' ')));
+    // A password may have spaces, as in `ann:two words@bus`. That can only be told if the whole value is one address.
+    let value = value.trim_start_matches(WORD_SEPARATORS);
+    let starts_with_scheme =
+        address::split_scheme(value).is_some_and(|(scheme, _)| !scheme.contains([' ', '=']));
+    if (names_address(key) || starts_with_scheme && may_have_user(key)) && !value.contains(" #") {
+        let address = address::without_scheme(value);
+        if let Some(user) = user_info(address).filter(|user| user.contains(' ')) {
+            parts.push(user);
+            parts.extend(address.get(user.len()..).and_then(path_and_query));
+        }
     }
     parts
 }
@@ -101,9 +107,9 @@ fn path_and_query(address: &str) -> Option<&str> {
     let delimiters: &[char] = if address.starts_with('/') { &['?'] } else { &['/', '?', '#', ';'] };
     // In `bus/send?to=ann@example.org`, the `@` may be in the query or after a password, so both sides are hidden.
     let (_, rest) = address.split_once(delimiters)?;
-    // If the port comes last, as in `bus/9092` or `ann:tu/lip@bus:9092`, the delimiter does not start a path.
+    // If the port comes last, as in `app/bus:9092` or `ann:tu/lip@bus:9092`, the delimiter does not start a path.
     let ends_in_port =
-        !rest.contains('=') && rest.rsplit(':').next().is_some_and(|port| port.parse::<u16>().is_ok());
+        !rest.contains('=') && rest.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
     (!ends_in_port).then_some(rest)
 }
 
@@ -127,6 +133,7 @@ mod tests {
             ("DB: jdbc:postgresql://db:5432/shop", &["shop"]),
             ("push.url=push.example.org/tulip", &["tulip"]),
             ("push.target=ann:red tulip@push.example.org", &["ann:red tulip"]),
+            ("PING=https://red tulip@ping.example.org/4711", &["red tulip", "4711"]),
             ("push=ann:9093,2@tulip:9093", &["ann:9093,2"]),
             ("OPTS=-Da=1 -Dpush.host=tulip@bus", &["tulip"]),
             ("  - SALT\u{ff1d}red tulip", &["red tulip"]),
@@ -134,7 +141,7 @@ mod tests {
             ("OPTS=-Dlog4j.configuration=file:///etc/log4j.properties", &[]),
             ("QUORUM=1@a:9093,2@b:9093", &[]),
             ("controller.quorum.voters=a:9093,2@b:9093", &[]),
-            ("listeners=A://@HOST@:9092;B://bus/9093", &[]),
+            ("listeners=A://@HOST@:9092;B://bus:9093", &[]),
             ("listeners=A://app/bus:9094", &[]),
             ("super.users=User:ann@EXAMPLE.ORG", &[]),
             ("docker run apache/kafka@sha256:0a1b", &[]),
