@@ -1,11 +1,12 @@
 //! Decides which folders around the checked paths (the roots) are searched for other clusters.
 //!
-//! The search goes up to the root of the git work tree, and stops early at a folder that is too large.
+//! The search goes up to the root of the git work tree, and stops early at a folder that is too large. Outside git, it
+//! covers the working directory.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use crate::paths::{canonical_folder, work_tree};
+use crate::paths::{self, canonical_folder, work_tree};
 use kraftlint_checks::settings::Settings;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::distinct;
@@ -60,7 +61,9 @@ pub(super) struct SurveyExtent {
 impl SurveyScope {
     /// Returns `true` if the run may have missed a file that starts a cluster.
     pub(super) fn is_partial(&self) -> bool {
-        self.roots.iter().any(|root| !self.sees_whole_folder(root) || is_below_repository_root(root))
+        self.roots
+            .iter()
+            .any(|root| !self.sees_whole_folder(root) || outermost_folder(root) != canonical_folder(root))
     }
 
     /// Returns `true` if `root` is a folder, and no option leaves out any of its files.
@@ -70,8 +73,11 @@ impl SurveyScope {
 
     /// Returns the folders to search around all roots.
     pub(super) fn extent(&self, working_directory: &str) -> SurveyExtent {
+        let is_outside_git = self.roots.iter().any(|root| work_tree(root).is_none());
+        let mut allowed = self.allowed.clone();
+        allowed.extend(is_outside_git.then(|| ".".to_owned()));
         // No path is treated as named by the user, so that the search skips everything that git ignores.
-        let disk = with_named_paths(DiskFiles::below(&self.allowed), &[]);
+        let disk = with_named_paths(DiskFiles::below(&allowed), &[]);
         let disk = without_untracked(disk, self.untracked.clone());
 
         let mut top_folders = Vec::new();
@@ -94,9 +100,14 @@ impl SurveyScope {
                 .last();
             is_cut_short |= top != Some(&boundary);
 
+            // No search upwards from a root such as `../dev` reaches the working directory.
+            let adds_working_directory =
+                outermost_folder(root).is_none() && !has_more_entries_than(&disk, ".", self.entry_limit());
+            top_folders.extend(adds_working_directory.then(|| ".".to_owned()));
+
             match top {
                 // The run has already read everything that the search would find.
-                Some(top) if top == folder && self.sees_whole_folder(root) => {}
+                Some(top) if top == folder && self.sees_whole_folder(root) && !adds_working_directory => {}
                 Some(top) => top_folders.push(relative_name(top, working_directory)),
                 // Even the root's own folder is too large. An overlay is usually next to its base file, so search the
                 // folder without its subfolders.
@@ -132,24 +143,36 @@ impl SurveyScope {
         if is_root && self.sees_whole_folder(root) {
             return true;
         }
-        let limit =
-            if is_root || self.fix_use == FixUse::Applied { MAX_ENTRIES_THOROUGH } else { MAX_ENTRIES };
+        let limit = if is_root { MAX_ENTRIES_THOROUGH } else { self.entry_limit() };
         !has_more_entries_than(disk, &relative_name(folder, working_directory), limit)
+    }
+
+    /// Returns how many files and folders a folder may have to be searched, unless it is itself a root.
+    fn entry_limit(&self) -> usize {
+        if self.fix_use == FixUse::Applied { MAX_ENTRIES_THOROUGH } else { MAX_ENTRIES }
     }
 }
 
-/// Returns `true` if `root` is in a git work tree, and its folder is not the root of that work tree.
-fn is_below_repository_root(root: &str) -> bool {
-    work_tree(root).is_some_and(|repository_root| Some(repository_root) != canonical_folder(root))
+/// Returns the root of the git work tree around `root`. Outside git, returns the working directory or the folder of
+/// `root`, whichever contains the other, and `None` if neither does.
+fn outermost_folder(root: &str) -> Option<PathBuf> {
+    if let Some(repository_root) = work_tree(root) {
+        return Some(repository_root);
+    }
+    let (folder, working_directory) = (canonical_folder(root)?, paths::working_directory()?);
+    if folder.starts_with(&working_directory) {
+        return Some(working_directory);
+    }
+    working_directory.starts_with(&folder).then_some(folder)
 }
 
-/// Returns the highest folder that may be read for `root`: the root of its git work tree. Returns `root_folder` if
-/// that folder is outside any work tree, or ignored by git.
+/// Returns the highest folder that may be read for `root`: [`outermost_folder`], or `root_folder` if there is none or
+/// git ignores `root_folder`.
 fn search_boundary(disk: &DiskFiles, root: &str, root_folder: &Path) -> PathBuf {
     // The name only stands for a typical file in the folder, and the file need not exist.
     let is_ignored = || disk.is_ignored(&path::child(&native::from_system(root_folder), "compose.yml"));
-    match work_tree(root) {
-        Some(repository_root) if repository_root == root_folder || !is_ignored() => repository_root,
+    match outermost_folder(root) {
+        Some(above) if above == root_folder || !is_ignored() => above,
         _ => root_folder.to_owned(),
     }
 }
