@@ -1,8 +1,9 @@
-//! Builds the steps that remain to be done in the running cluster after all nodes have the new files.
+//! Builds the steps that the findings add to a plan, such as commands to run after all nodes have the new files.
 
+use super::findings::PlanFindings;
 use kraftlint_checks::diagnostic::{Code, Diagnostic, Severity};
 use kraftlint_checks::join_names;
-use kraftlint_checks::rollout::is_topic_edit;
+use kraftlint_checks::rollout::{ManualSteps, is_topic_edit};
 use kraftlint_reading::sort::distinct;
 
 /// Returns `true` if the instructions of `finding` can be followed after the rollout.
@@ -16,14 +17,31 @@ pub(super) fn can_wait(finding: &Diagnostic) -> bool {
         || (finding.code == Code::KL965 && finding.keys.first().is_some_and(is_plain_setting))
 }
 
+/// Returns the steps of the findings that have their place before or between the restarts, or right after them.
+pub(super) fn manual_steps(findings: &PlanFindings<'_>) -> ManualSteps {
+    let mut steps = ManualSteps::collect(&findings.accepted, &findings.reported);
+    let urgent = findings.accepted.iter().filter(|finding| finding.code == Code::KL965 && !can_wait(finding));
+    steps.before.extend(distinct(urgent.map(|finding| step_for_accepted(finding))));
+    steps
+}
+
 /// Returns the steps for the findings that [can wait](can_wait): first for broker settings, then for existing topics. A
 /// hint about a setting gets no step.
-pub(super) fn last_steps(findings: &[&Diagnostic]) -> Vec<String> {
+pub(super) fn last_steps(findings: &PlanFindings<'_>) -> Vec<String> {
     let (topics, others): (Vec<&Diagnostic>, Vec<&Diagnostic>) =
-        findings.iter().partition(|finding| is_topic_edit(finding));
+        findings.reported.iter().partition(|finding| is_topic_edit(finding));
     let mut steps = Vec::from_iter(step_for_settings(&others));
-    steps.extend(distinct(topics.iter().map(|finding| finding.help.to_string())));
-    steps
+    steps.extend(topics.iter().map(|finding| finding.help.to_string()));
+
+    let accepted = findings.accepted.iter().filter(|finding| can_wait(finding));
+    let needed = accepted.filter(|finding| finding.severity > Severity::Info || is_topic_edit(finding));
+    steps.extend(needed.map(|finding| step_for_accepted(finding)));
+    distinct(steps)
+}
+
+/// Returns the whole help text as a step, because the plan does not print that of an accepted finding.
+fn step_for_accepted(finding: &Diagnostic) -> String {
+    format!("For {}, unless you have done so: {}", finding.code.id(), finding.help)
 }
 
 /// Returns one step for all settings whose errors or warnings can wait, or `None` if there are none.

@@ -185,7 +185,9 @@ impl<'r> ClusterPlan<'r> {
             ClusterTransition { before: old.revision, model: new.model, nodes: &change.nodes, state };
         let planner = RolloutPlanner {
             cluster,
+            change,
             order: cluster.choose_order(new.revision),
+            manual_steps: follow_ups::manual_steps(&findings),
             old_cluster: change.before.and_then(|cluster| old.revision.clusters.get(cluster)),
             after: new.revision,
             nodes: &nodes,

@@ -16,9 +16,11 @@ use super::nodes::ComparedNodes;
 use super::notes;
 use kraftlint_checks::diagnostic::{Code, Diagnostic, Effect, RuleTopic, Severity};
 use kraftlint_checks::rollout::{
-    self, ClusterTransition, Outage, RolloutAction, RolloutInstructions, RolloutOrder, is_harmless_repair,
+    self, ClusterTransition, ManualSteps, Outage, RolloutAction, RolloutInstructions, RolloutOrder,
+    is_harmless_repair,
 };
 use kraftlint_checks::{Revision, join_names};
+use kraftlint_model::diff::change::ClusterChange;
 use kraftlint_model::{Cluster, Node, NodeRef};
 use kraftlint_reading::hash::HashSet;
 
@@ -75,7 +77,9 @@ impl Rollout {
 /// Everything that the verdict on one cluster depends on.
 pub(super) struct RolloutPlanner<'p> {
     pub(super) cluster: ClusterTransition<'p>,
+    pub(super) change: &'p ClusterChange<'p>,
     pub(super) order: RolloutOrder<'p>,
+    pub(super) manual_steps: ManualSteps,
     pub(super) old_cluster: Option<&'p Cluster>,
     pub(super) after: &'p Revision,
     pub(super) nodes: &'p ComparedNodes<'p>,
@@ -134,7 +138,8 @@ impl RolloutPlanner<'_> {
         let mut rollout = without_steps(PlanVerdict::ManualSteps, notes::on_moved_quorum(self.nodes));
         rollout.are_files_right = true;
         rollout.instructions = self.instructions().compare_directories(self.cluster);
-        rollout.instructions.extend(follow_ups::last_steps(&self.findings.reported));
+        rollout.instructions.extend(self.manual_steps.all(self.cluster));
+        self.add_last_steps(&mut rollout.instructions);
         if self.has_repair() {
             rollout.notes.push("Also follow the instructions for KL975.".to_owned());
         }
@@ -225,7 +230,8 @@ impl RolloutPlanner<'_> {
 
     /// Returns the rollout for nodes that all keep their configuration. Existing topics may still need a command.
     fn without_changed_nodes(&self) -> Rollout {
-        let instructions = follow_ups::last_steps(&self.findings.reported);
+        let mut instructions = self.manual_steps.all(self.cluster);
+        self.add_last_steps(&mut instructions);
         let verdict = if instructions.is_empty() { PlanVerdict::Nothing } else { PlanVerdict::NoRestart };
         Rollout { instructions, ..without_steps(verdict, Vec::new()) }
     }
@@ -285,8 +291,14 @@ impl RolloutPlanner<'_> {
         }
         rollout.data_loss = notes::on_temporary_data(self.cluster, &self.order, steps);
         rollout.instructions = self.instructions().for_steps(self.cluster, steps);
-        rollout.instructions.extend(follow_ups::last_steps(&self.findings.reported));
+        self.add_last_steps(&mut rollout.instructions);
         rollout
+    }
+
+    /// Appends what remains to be done when all nodes have the new files. The producers come last.
+    fn add_last_steps(&self, instructions: &mut Vec<String>) {
+        instructions.extend(follow_ups::last_steps(self.findings));
+        instructions.extend(self.instructions().deploy_producers_step(self.change, !instructions.is_empty()));
     }
 
     fn locks_out_clients(&self) -> bool {
@@ -299,6 +311,7 @@ impl RolloutPlanner<'_> {
             after: self.after,
             apply_effects: &self.nodes.apply_effects,
             order: &self.order,
+            manual_steps: &self.manual_steps,
             has_several_nodes: !self.nodes.is_count_exact || self.nodes.kept.len() > 1,
         }
     }

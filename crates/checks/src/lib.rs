@@ -25,7 +25,7 @@ pub mod rollout {
     pub use crate::base::changes::order::RolloutOrder;
     pub use crate::base::changes::transition::{ClusterTransition, RolloutAction, RolloutStep};
     pub use crate::base::platform::applying::{ApplyEffect, StaticUpdate};
-    pub use crate::base::wording::instructions::RolloutInstructions;
+    pub use crate::base::wording::instructions::{ManualSteps, RolloutInstructions};
     pub use crate::rules::changes::erases_data::restart::has_data_at_stake;
     pub use crate::rules::changes::fault_repaired::is_harmless_repair;
     pub use crate::rules::changes::no_effect::created_topics::is_topic_edit;

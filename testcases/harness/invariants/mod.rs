@@ -47,6 +47,7 @@ mod service_names;
 mod slips;
 mod source_code;
 pub(super) mod transformations;
+mod unchanged_clusters;
 mod unrelated_content;
 mod unused_files;
 mod working_directory;
@@ -78,6 +79,7 @@ pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
     trials.extend(reversed_nodes::trials(subjects));
     trials.extend(own_output::trials(cases, subjects));
     trials.extend(pull_requests::trials(cases));
+    trials.extend(unchanged_clusters::trials(subjects));
     trials.extend(plan_waits::trials(subjects));
     trials.extend(repeated_edits::trials(subjects));
     trials.extend(sample::of(called_scripts::trials()));

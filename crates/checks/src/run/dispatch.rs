@@ -3,7 +3,8 @@
 //! [`run_checks`] checks the current files. The checks of a change and of a saved cluster state need more input, and
 //! have their own entry points. If a scope has a node or a cluster, it is recorded in each finding.
 
-use super::passes::changes::{safeguard, unproven};
+use super::passes::changes::safeguard::{self, FileFindings};
+use super::passes::changes::unproven;
 use super::passes::precedence;
 use super::passes::severity_by_doubt::catching_up;
 use super::passes::unparsed::ComparableClusters;
@@ -124,12 +125,13 @@ pub(crate) fn run_state_checks(
     findings
 }
 
-/// Runs the checks that compare two revisions. `loaded` and `health` describe the later revision.
+/// Runs the checks that compare two revisions. `loaded`, `health` and `files` describe the later revision.
 pub(crate) fn run_change_checks(
     checks: &[&[Check]],
     before: &Revision,
     loaded: &LoadedModel,
     health: &ProblemCounts,
+    files: &FileFindings<'_>,
     settings: &Settings,
 ) -> Sink {
     let cx = Context::new(loaded, settings);
@@ -139,7 +141,7 @@ pub(crate) fn run_change_checks(
         let mut findings = Sink::new();
         for change in chunk {
             let Some(view) = OneChange::new(&cx, before, health, &loaded.clusters, change) else { continue };
-            findings.extend(check_cluster_change(checks, &view, change.after));
+            findings.extend(check_cluster_change(checks, &view, change.after, files));
         }
         findings
     });
@@ -300,7 +302,12 @@ fn check_cluster(
 }
 
 /// Runs the checks of one cluster's change, and then the passes that need the cluster's old and new nodes.
-fn check_cluster_change(checks: &[&[Check]], change: &OneChange<'_>, cluster: Option<ClusterRef>) -> Sink {
+fn check_cluster_change(
+    checks: &[&[Check]],
+    change: &OneChange<'_>,
+    cluster: Option<ClusterRef>,
+    files: &FileFindings<'_>,
+) -> Sink {
     let mut findings = Sink::new();
     for check in checks.iter().copied().flatten() {
         let CheckScope::Change(function) = check.scope else { continue };
@@ -308,7 +315,7 @@ fn check_cluster_change(checks: &[&[Check]], change: &OneChange<'_>, cluster: Op
     }
     unproven::drop_or_lower(change, &mut findings);
     catching_up::lower(change, &mut findings);
-    safeguard::make_steps_safe(change, &mut findings);
+    safeguard::make_steps_safe(change, files, &mut findings);
     findings
 }
 

@@ -6,6 +6,7 @@ use super::checklist::answers;
 use super::checklist::results::FoundingResults;
 use super::dispatch::{self, CheckResults};
 use super::passes::assess::{AssessmentResults, assess};
+use super::passes::changes::safeguard::FileFindings;
 use super::passes::consequences::{self, garbled};
 use super::passes::severity_by_doubt::{plain_starts, provisional};
 use super::passes::{deletions, dotenv_placeholders, harmless, severity_by_doubt, skipped_dotenv, worsened};
@@ -133,7 +134,15 @@ impl<'r> Run<'r> {
     /// findings if there is no earlier revision.
     fn check_change(&self, health: &mut ProblemCounts) -> Sink {
         let Run { before: Some(before), settings, loaded, .. } = self else { return Sink::new() };
-        let mut findings = dispatch::run_change_checks(&CHECKS, before, loaded, health, settings);
+        let is_shown = |finding: &Finding| {
+            let cx = Context::new(loaded, settings);
+            let mut shown = vec![finding];
+            shown.retain(|finding| cx.is_selected(finding) && !cx.is_hidden_by_cause(finding));
+            drop_accepted(&mut shown, Some(before), loaded, &cx);
+            !shown.is_empty()
+        };
+        let files = FileFindings { all: &self.findings, is_shown: &is_shown };
+        let mut findings = dispatch::run_change_checks(&CHECKS, before, loaded, health, &files, settings);
         leave_to_strimzi(&mut findings, &loaded.model, &loaded.clusters);
         files_in_doubt::lower_changes_of_unused_files(&mut findings, &loaded.model);
         env_examples::changes::lower_example_changes(&mut findings, &before.model, loaded);

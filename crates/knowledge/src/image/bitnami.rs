@@ -22,6 +22,9 @@ use kraftlint_reading::by_name;
 use kraftlint_reading::gap::GapCause;
 use kraftlint_reading::text::Text;
 
+/// The directory in which the image stores Kafka's data. Its documentation mounts the volume one level higher.
+pub const DATA_FOLDER: &str = "/bitnami/kafka/data";
+
 pub(super) const KAFKA: ImageFacts = ImageFacts {
     family: Family::Bitnami,
     name: "bitnami",
@@ -67,11 +70,7 @@ pub(super) const KAFKA: ImageFacts = ImageFacts {
         config: "/opt/bitnami/kafka/config",
         logs: "/opt/bitnami/kafka/logs",
     }),
-    data_folder: Some(DataFolder {
-        folder: "/bitnami/kafka/data",
-        user: CONTENTS.user,
-        kind: DataKind::Folder,
-    }),
+    data_folder: Some(DataFolder { folder: DATA_FOLDER, user: CONTENTS.user, kind: DataKind::Folder }),
     formatting: EntrypointFormatting::SkipsFormatted,
     tools: ToolPaths { is_wrong_call: |program| !by_name::has_sh_extension(program), ..ToolPaths::UNKNOWN },
     java: ImageJvm { oldest_since_kafka_3: 11, uses_kafka_heap_defaults: true, ..ImageJvm::UNKNOWN },

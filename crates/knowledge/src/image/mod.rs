@@ -37,6 +37,7 @@ pub mod variable;
 mod wurstmeister;
 
 pub use apache::CLUSTER_ID as APACHE_CLUSTER_ID;
+pub use bitnami::DATA_FOLDER as BITNAMI_DATA_FOLDER;
 pub use bitnami_login::{SaslListenerPurpose, login_module};
 pub use environment::ContainerEnvironment;
 pub use facts::{ImageFacts, WrittenFolders};

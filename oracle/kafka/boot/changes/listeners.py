@@ -8,7 +8,7 @@ from login import INITIAL, NODE, login
 from shapes import Settings
 
 from changes.states import NEW, OLD, cluster, dynamic, formats, single, triple, voters
-from changes.voters import QUORUM
+from changes.voters import FINALIZE, KRAFT_VERSION, QUORUM
 
 
 class Listener(NamedTuple):
@@ -55,9 +55,11 @@ def of_controllers(*listeners: Listener) -> Files:
     return triple(listening([BROKERS], list(listeners)))
 
 
-def of_dynamic_controllers(*listeners: Listener) -> Files:
+def of_dynamic_controllers(*listeners: Listener, initial: Listener = CONTROLLER) -> Files:
+    """`initial` is the listener whose port `--initial-controllers` has."""
     files = triple(listening([BROKERS], list(listeners)), dynamic(1, 2, 3, port=listeners[0].port))
-    return formats(files, f"--ignore-formatted {INITIAL.strip()}")
+    option = INITIAL.strip().replace(f":{CONTROLLER.port}:", f":{initial.port}:")
+    return formats(files, f"--ignore-formatted {option}")
 
 
 def alone(listener: Listener) -> Files:
@@ -183,5 +185,27 @@ CASES = [
     second_controller_listener("controller-in-three-rolls-dynamic-on-3", OLD, "Dynamic voters", of_dynamic_controllers),
     second_controller_listener(
         "controller-in-three-rolls-separate", NEW, "Three controllers and a broker", of_separate_controllers
+    ),
+    Change(
+        "controller-in-three-rolls-after-finalizing",
+        "Finalizing makes a quorum with a voter list dynamic; its voters then get another listener in three rolls.",
+        NEW,
+        START,
+        [
+            Step(START, "none", (KRAFT_VERSION, FINALIZE), show=KRAFT_VERSION),
+            Step(of_controllers(CONTROLLER, SECURE), "rolling", show=RECORDED),
+            Step(of_controllers(SECURE, CONTROLLER), "rolling"),
+            Step(of_controllers(SECURE), "rolling"),
+        ],
+    ),
+    Change(
+        "initial-controllers-in-third-roll",
+        "Dynamic voters switch to their second listener; the roll that removes the first also edits the format step.",
+        NEW,
+        of_dynamic_controllers(CONTROLLER, SECURE),
+        [
+            Step(of_dynamic_controllers(SECURE, CONTROLLER), "rolling"),
+            Step(of_dynamic_controllers(SECURE, initial=SECURE), "rolling"),
+        ],
     ),
 ]

@@ -120,6 +120,33 @@ def brokers_first() -> Change:
     )
 
 
+def dead_controller_replaced() -> Change:
+    """In the second replacement, the voter list no longer decides who votes."""
+
+    def with_third_on(machine: str) -> Files:
+        files = cluster(both=(1, 2), controllers=(3,), copies=2)
+        return {path.replace("kafka-c", machine): text.replace("kafka-c", machine) for path, text in files.items()}
+
+    first, second, third = map(with_third_on, ("kafka-c", "kafka-d", "kafka-e"))
+    look = (f"{QUORUM} describe --replication", KRAFT_VERSION)
+    has_caught_up = f"until {QUORUM} describe --replication | awk '$4 == 0' | grep -e {DIRECTORY}; do sleep 1; done"
+    started = only("kafka-a", first) | only("kafka-b", first) | only("kafka-d", second)
+    started_again = only("kafka-a", second) | only("kafka-b", second) | only("kafka-e", third)
+    return Change(
+        "dead-controller-replaced",
+        "An empty controller on another host takes the id of a lost one, before and after the upgrade is finalized.",
+        NEW,
+        first,
+        [
+            Step(started, "none", look, show=KRAFT_VERSION),
+            Step(second, "rolling", show=VOTERS),
+            Step(second, "none", (FINALIZE,), show=KRAFT_VERSION),
+            Step(started_again, "none", look, on="kafka-e", then=(has_caught_up, remove_as_described(3), ADD)),
+            Step(third, "rolling", show=VOTERS),
+        ],
+    )
+
+
 CASES = [
     Change(
         "voters-one-to-three",
@@ -139,6 +166,7 @@ CASES = [
     promoted("voters-one-to-three-by-promotion-on-4", NEW),
     promoted_to_controllers(),
     brokers_first(),
+    dead_controller_replaced(),
     Change(
         "voters-three-to-five",
         "Three static voters become five: the old ones restart one by one, then the new ones start.",

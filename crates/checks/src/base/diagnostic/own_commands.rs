@@ -6,6 +6,12 @@
 /// Accepts the findings of one rule about a change.
 pub const ACCEPT: &str = "`kraftlint --since HEAD --add-ignore=REASON`";
 
+/// Starts the step of a help text that leads to the plan. The plan repeats the steps before and after it.
+pub(crate) const IF_FINDING_REMAINS: &str = "If this finding remains, accept it with";
+
+/// Starts a piece of advice that the plan repeats between stopping and starting the node.
+pub(crate) const WHILE_STOPPED: &str = "While the node is stopped,";
+
 /// Prints the plan for a change.
 pub const PLAN: &str = "`kraftlint changes`";
 

@@ -102,7 +102,7 @@ pub(crate) struct TopicLimit<'m> {
 
 impl<'m> TopicLimit<'m> {
     /// Returns the limit that `topic` sets last, or `None` if it sets none or the value is not a known number.
-    fn from_topic(topic: &'m Topic) -> Option<Self> {
+    pub(crate) fn from_topic(topic: &'m Topic) -> Option<Self> {
         let (_, value) = topic.configs.iter().rfind(|(key, _)| key.as_str() == MAX_MESSAGE_BYTES)?;
         Some(TopicLimit { topic, bytes: parse_byte_count(value.known_str()?)?, value })
     }

@@ -23,6 +23,7 @@ pub(crate) mod old_place;
 pub(crate) mod on_disk;
 pub(crate) mod open_port;
 pub(crate) mod probe;
+pub(crate) mod quorum_kind;
 pub(crate) mod repair_page;
 mod run_tool;
 pub(crate) mod save_state;

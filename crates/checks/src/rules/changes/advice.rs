@@ -1,7 +1,7 @@
 //! Help text that several rules about changes share.
 
 use crate::base::changes::view::hosts_partitions;
-use crate::base::diagnostic::own_commands::{ACCEPT, PLAN};
+use crate::base::diagnostic::own_commands::{ACCEPT, IF_FINDING_REMAINS, PLAN};
 use crate::base::prelude::*;
 
 /// The end of a sentence, for a cluster that cannot be changed in place.
@@ -27,7 +27,7 @@ pub(super) fn tools_after(cx: &OneChange<'_>, new: &Node) -> KafkaTools {
 
 /// Returns the step that refers to the rollout plan, which has the order of the restarts and what to wait for.
 pub(super) fn roll_out_advice() -> Advice {
-    format!("If this finding remains, accept it with {ACCEPT}. For the remaining steps, run {PLAN}.").into()
+    format!("{IF_FINDING_REMAINS} {ACCEPT}. For the remaining steps, run {PLAN}.").into()
 }
 
 /// Returns the step that stops all nodes of the cluster of `new`, and then starts them with the change.

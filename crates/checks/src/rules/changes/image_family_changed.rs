@@ -4,6 +4,7 @@
 //! start, or starts without its data.
 
 use crate::base::changes::view::NodePair;
+use crate::base::diagnostic::own_commands::WHILE_STOPPED;
 use crate::base::prelude::*;
 use crate::base::wording::old_place::describe_without_guessed_name;
 use kraftlint_model::storage::disks::{DataDir, Disk};
@@ -59,7 +60,7 @@ pub(super) fn check_node(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Findi
         ));
     }
     let help = "Kafka does not start, or starts without its data. Keep the node id and the cluster id.";
-    Some(finding.help(help).advise(remedies.join(" ")))
+    Some(finding.help(help).advise(Advice::All(remedies.into_iter().map(Advice::from).collect())))
 }
 
 /// Returns a mismatch unless `new_dir` is `data_path`, where the new container sees the old data.
@@ -79,9 +80,7 @@ fn owner_mismatch(cx: &OneChange<'_>, pair: NodePair<'_>, old_dir: &DataDir<'_>)
     let dir = describe_without_guessed_name(&cx.before.model, pair.old, old_dir);
     Some(Mismatch {
         description: format!("the files belong to the old user {old_user}, not to {new_user}"),
-        remedy: format!(
-            "While the node is stopped, run `chown -R {new_user} DIR` as root. DIR is the path of {dir}."
-        ),
+        remedy: format!("{WHILE_STOPPED} run `chown -R {new_user} DIR` as root. DIR is the path of {dir}."),
     })
 }
 

@@ -4,6 +4,7 @@
 //! find a directory that is already formatted.
 
 use crate::base::changes::view::{ChangedDirs, NodePair};
+use crate::base::diagnostic::own_commands::WHILE_STOPPED;
 use crate::base::prelude::*;
 use kraftlint_knowledge::image::EntrypointFormatting;
 use kraftlint_knowledge::script::FormatCall;
@@ -44,7 +45,9 @@ fn check_node(cx: &OneChange<'_>, pair: NodePair<'_>) -> Option<Finding> {
         .label("has a new directory")
         .severity(severity)
         .help("Kafka does not start until each directory has a meta.properties.")
-        .advise("Format the new one first, as `kraftlint explain KL954` shows.")
+        .advise(format!(
+            "{WHILE_STOPPED} format its new directory: `kraftlint explain KL954` has the command."
+        ))
         .node(new)
         .key("log.dirs");
     Some(finding)

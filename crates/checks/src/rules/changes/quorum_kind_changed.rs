@@ -7,10 +7,12 @@ use super::merge_findings::merge_all;
 use super::quorum::{MAKE_DYNAMIC, NEEDS_OWN_COMMAND, can_be_dynamic, static_voters};
 use super::repairs::RepairedNodes;
 use crate::base::changes::view::NodePair;
+use crate::base::diagnostic::own_commands::ACCEPT;
 use crate::base::lookups::dynamic_quorum::{QUORUM_BOOTSTRAP_SERVERS, QUORUM_VOTERS, bootstrap_servers};
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::prelude::*;
 use crate::base::wording::generated::quorum_kind_advice;
+use crate::base::wording::quorum_kind::read_kraft_version;
 use kraftlint_knowledge::script::FormatCall;
 
 /// The `kraft.version` of a static quorum.
@@ -51,7 +53,10 @@ fn check_static_to_dynamic(cx: &OneChange<'_>, NodePair { old, new }: NodePair<'
     let advice = match quorum_kind_advice(cx, new, STATIC_QUORUM) {
         Some(stay_static) => Advice::from(stay_static),
         None if !can_be_dynamic(cx) => Advice::from("Keep the list.").then(NEEDS_OWN_COMMAND),
-        None => MAKE_DYNAMIC.into(),
+        None => match read_kraft_version(cx.transition(), &format!("accept this with {ACCEPT}.")) {
+            Some(check) => Advice::from(check).then("For a static quorum:").then(MAKE_DYNAMIC),
+            None => MAKE_DYNAMIC.into(),
+        },
     };
 
     let message = "bootstrap servers replace the static voter list, but the disks were formatted for a \

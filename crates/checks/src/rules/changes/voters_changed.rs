@@ -10,6 +10,7 @@ use crate::base::lookups::dynamic_quorum::QUORUM_BOOTSTRAP_SERVERS;
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::prelude::*;
 use crate::base::wording::generated::{GeneratedPart, controlling_input, why_voters_cannot_change};
+use crate::base::wording::quorum_kind::check_before_changing_voters;
 
 const PROMOTE_BROKERS: &str = "Keep the list for now, and start the new voters as brokers, so that they copy the \
     metadata first: `kraftlint explain KL956` has the steps.";
@@ -103,7 +104,14 @@ fn check_static_quorum(cx: &OneChange<'_>) -> Option<Finding> {
     if !finding.is_error_or_warning() {
         return Some(finding);
     }
-    Some(finding.advise(static_quorum_advice(cx, &voters, new)))
+    if let Some(keep) = keep_generated_voters(cx, new) {
+        return Some(finding.advise(keep));
+    }
+    let advice = static_quorum_advice(cx, &voters, new);
+    Some(match check_before_changing_voters(cx.transition()) {
+        Some(check) => finding.advise(check).advise("For a static quorum:").advise(advice),
+        None => finding.advise(advice),
+    })
 }
 
 /// Sets the severity, the effect and the help text for the worst that the change of voters can cause.
@@ -186,10 +194,6 @@ fn check_replaced_voter(cx: &OneChange<'_>) -> Option<Finding> {
 
 /// Returns the advice on how to change a static voter list safely, or to keep it if there is no safe way.
 fn static_quorum_advice(cx: &OneChange<'_>, voters: &VoterChange, new: &Node) -> Advice {
-    if let Some(advice) = keep_generated_voters(cx, new) {
-        return advice.into();
-    }
-
     let is_repair = cx.old_nodes().any(|old| was_unlisted(cx, old));
     // A single pod cannot be promoted if it has siblings, because all pods of a workload have the same roles.
     let can_promote = !voters.loses_voters() && cx.model.replicas(new) == Some(1);
@@ -213,7 +217,8 @@ fn check_dynamic_quorum(cx: &OneChange<'_>, old: &Node) -> Option<Finding> {
 
     let (new, servers) =
         cx.new_nodes().find_map(|new| Some((new, new.settings.get(QUORUM_BOOTSTRAP_SERVERS)?)))?;
-    let remove = remove_voter(&tools_before(cx, old), "For one old controller at a time, while it is up,");
+    let remove = remove_voter(&tools_before(cx, old), "For one old controller at a time, while it is up,")
+        .then("If its host has died, that only works while a majority of the voters is up.");
     let stop = Advice::from("Only then stop these controllers.").then(roll_out_advice());
 
     let gone = join_names(&gone);

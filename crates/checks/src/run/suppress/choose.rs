@@ -73,7 +73,7 @@ pub(crate) fn choose_findings(
     ChosenFindings { shown, suppressed, switched_off }
 }
 
-/// Drops the findings about a change that an ignore comment accepts, for example because the disks have been prepared.
+/// Drops the findings that an ignore comment accepts, for example because the disks have been prepared.
 pub(crate) fn drop_accepted(
     findings: &mut Vec<&Finding>,
     before: Option<&Revision>,

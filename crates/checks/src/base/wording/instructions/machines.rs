@@ -24,10 +24,15 @@ impl RolloutInstructions<'_> {
         if step.action == RolloutAction::Stop {
             return self.stop_lines(step);
         }
+        let mut lines = self.manual_steps.for_stopped(step.latest_nodes());
+        if step.action == RolloutAction::Restart && !lines.is_empty() {
+            lines.splice(..0, self.stop_lines(step));
+        }
         let groups = step
             .nodes
             .chunk_by(|first_node, second_node| self.share_command(step.action, first_node, second_node));
-        groups.filter_map(|group| self.start_line(step.action, group)).collect()
+        lines.extend(groups.filter_map(|group| self.start_line(step.action, group)));
+        lines
     }
 
     /// Returns the steps worded as one loop over the nodes, or `None` unless each step restarts one node and needs a
@@ -53,11 +58,14 @@ impl RolloutInstructions<'_> {
     }
 
     /// Returns the step of the loop that restarts a node. Nodes that are set up alike share one command. Returns `None`
-    /// unless each step restarts exactly one node.
+    /// unless each step restarts exactly one node, which needs no manual step while it is stopped.
     fn loop_update_step(&self, steps: &[RolloutStep<'_>]) -> Option<String> {
         let mut commands = Vec::new();
         for step in steps {
             let (RolloutAction::Restart, [node]) = (step.action, step.nodes.as_slice()) else { return None };
+            if !self.manual_steps.for_stopped(node.after).is_empty() {
+                return None;
+            }
             commands.push((node.after?, self.start_clause(step.action, &step.nodes)?));
         }
 

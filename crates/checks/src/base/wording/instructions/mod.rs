@@ -5,9 +5,11 @@
 mod first_check;
 mod formatting;
 mod machines;
+mod manual_steps;
 mod moved_logs;
 mod operators;
 mod pods;
+mod producers;
 mod topic_ids;
 
 use super::applier::ApplyTool;
@@ -23,6 +25,8 @@ use crate::base::platform::applying::{ApplyEffect, NotAppliedReason};
 use crate::base::platform::rolling::{kubectl_workload_name, roll_together};
 use crate::base::prelude::*;
 
+pub use manual_steps::ManualSteps;
+
 /// Writes the instructions for rolling out a change to one cluster.
 #[derive(Debug)]
 pub struct RolloutInstructions<'m> {
@@ -34,6 +38,8 @@ pub struct RolloutInstructions<'m> {
     pub apply_effects: &'m HashMap<NodeRef, ApplyEffect>,
     /// The order that the steps were chosen for.
     pub order: &'m RolloutOrder<'m>,
+    /// The steps that the findings about the change ask for.
+    pub manual_steps: &'m ManualSteps,
     /// Whether more than one node may remain in the cluster.
     pub has_several_nodes: bool,
 }
@@ -47,6 +53,7 @@ impl RolloutInstructions<'_> {
             cluster.new_nodes().next().filter(|first| pod_owner(&self.after.model, first).is_some());
 
         let mut lines = kafka.lines_at_start();
+        lines.extend_from_slice(&self.manual_steps.before);
         lines.extend(self.lines_before_first_restart(cluster, steps, &kafka));
         lines.extend(self.image_build_reminder(steps));
         lines.extend(self.swarm_note(steps));
@@ -56,6 +63,11 @@ impl RolloutInstructions<'_> {
                     lines.extend(kafka.lines_before(step));
                     lines.extend(kafka.lines_after(step));
                 }
+                // A single pod cannot be stopped, because Kubernetes would replace it.
+                let for_stopped = self.manual_steps.for_stopped(cluster.new_nodes()).into_iter();
+                lines.extend(
+                    for_stopped.map(|step| format!("{step} In a pod, use an init container for that.")),
+                );
                 lines.extend(self.lines_for_pods(cluster, first, steps));
             }
             // No node restarts, but the files still have to be applied.
@@ -67,6 +79,7 @@ impl RolloutInstructions<'_> {
             ),
             None => lines.extend(self.lines_for_machines(steps, &kafka)),
         }
+        lines.extend_from_slice(&self.manual_steps.after);
         without_repeats(lines.into_iter().chain(kafka.lines_at_end()).map(explain_placeholders))
     }
 

@@ -66,10 +66,13 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
 
     /// Returns the warnings and checks that come before anything is applied.
     pub(super) fn lines_at_start(&self) -> Vec<String> {
-        [self.lone_voter_warning(), self.strimzi_finalize_warning(), self.check_dynamic_voters()]
-            .into_iter()
-            .flatten()
-            .collect()
+        let lines = [
+            self.lone_voter_warning(),
+            self.check_kind_of_quorum(),
+            self.strimzi_finalize_warning(),
+            self.check_dynamic_voters(),
+        ];
+        lines.into_iter().flatten().collect()
     }
 
     /// Returns the lines that precede the platform's commands for `step`. They format new voters, and voters with a new

@@ -5,6 +5,9 @@ use crate::base::prelude::*;
 use kraftlint_model::diff::change::NodeChange;
 use kraftlint_model::storage::disks::DataDir;
 
+const PLAN_FORMAT: &str = "The tool's `--generate` can propose a plan. It lists the ids of the new replicas of each \
+    partition, as in `{\"version\":1,\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[1,2,4]}]}`.";
+
 impl<'m> KafkaSteps<'_, 'm> {
     /// Returns a step that elects leaders if a broker gets another data directory. The broker may report that directory
     /// too late for the election at its start.
@@ -44,7 +47,8 @@ impl<'m> KafkaSteps<'_, 'm> {
             ));
         }
         let reassign = AdminTask::Reassign { plan: "that includes it".to_owned() };
-        Some(format!("{STAYS_EMPTY} {}", tool_sentence(&self.tools_at_end()?, "To give it some,", reassign)))
+        let reassign = tool_sentence(&self.tools_at_end()?, "To give it some,", reassign);
+        Some(format!("{STAYS_EMPTY} {reassign} {PLAN_FORMAT}"))
     }
 
     /// Returns `true` if the node becomes a broker, or is a broker whose workload gets more replicas.

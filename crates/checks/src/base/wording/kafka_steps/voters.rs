@@ -10,6 +10,7 @@ use crate::base::platform::data_loss_on_restart::is_erased_by_restart;
 use crate::base::prelude::*;
 use crate::base::wording::command::shell_argument;
 use crate::base::wording::config_form::ConfigForm;
+use crate::base::wording::quorum_kind::{check_before_changing_voters, check_before_full_stop};
 use crate::base::wording::repair_page::{LONE_VOTER, ONE_STARTS_EMPTY, REAL_VOTERS};
 use crate::base::wording::run_tool;
 use kraftlint_knowledge::kafka::cluster_id::IdValue;
@@ -30,6 +31,26 @@ impl<'m> KafkaSteps<'_, 'm> {
             "In the old files, {lone} lists only itself as a voter. If it has run with them, start or restart no node \
              before you have followed {LONE_VOTER}."
         ))
+    }
+
+    /// Returns the step that reads `kraft.version`, if the plan only works as it is for a static quorum.
+    pub(super) fn check_kind_of_quorum(&self) -> Option<String> {
+        let is_stopped_and_kept = |step: &RolloutStep<'_>| {
+            step.action == RolloutAction::Stop && step.nodes.iter().any(|node| node.after.is_some())
+        };
+        if self.steps.iter().any(is_stopped_and_kept)
+            && let Some(check) = check_before_full_stop(self.cluster)
+        {
+            return Some(check);
+        }
+
+        let joins_or_leaves = |node: &NodeChange<'_>| {
+            node.before.is_some_and(Node::is_controller) != node.after.is_some_and(Node::is_controller)
+        };
+        if !self.cluster.nodes.iter().any(joins_or_leaves) {
+            return None;
+        }
+        check_before_changing_voters(self.cluster)
     }
 
     /// Returns a step that checks who votes, if the plan restarts a node that was formatted with `--standalone`.

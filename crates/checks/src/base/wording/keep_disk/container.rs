@@ -42,11 +42,15 @@ pub(super) fn container_steps(data: &KeptDirectories<'_>, process: &Process) -> 
             new_volume_clause(data.form, process, data_folder)
         )),
     };
+    let subfolder = data.subfolder_of_bitnami().filter(|_| !is_already_persistent && !needs_host_folder);
     let owner_advice = match user {
         None => Some(
             "If this directory does not exist in the image, make Kafka's user the owner of the volume."
                 .to_owned(),
         ),
+        Some(user) if let Some(subfolder) = subfolder => Some(format!(
+            "Bitnami's image stores the data in the subfolder `{subfolder}`, whose files must now be owned by uid {user}."
+        )),
         Some(user) if is_host_folder || needs_host_folder => {
             Some(format!("On Linux, the host folder must be owned by uid {user}."))
         }
@@ -56,7 +60,7 @@ pub(super) fn container_steps(data: &KeptDirectories<'_>, process: &Process) -> 
     let mut steps = Vec::from_iter(mount.map(Advice::from));
     steps.extend(match movable_mount {
         Some(old) => data.follow_remount(process, old, data_folder),
-        None => data.move_to(data_folder),
+        None => data.move_to(&path::join(data_folder, subfolder.unwrap_or_default())),
     });
     if let Some(owner_advice) = owner_advice
         && let Some(last) = steps.pop()

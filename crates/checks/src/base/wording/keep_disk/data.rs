@@ -5,7 +5,7 @@ use crate::base::advice::moved_dirs::move_dirs;
 use crate::base::finding::advice::KeepDisk;
 use crate::base::prelude::*;
 use crate::base::wording::config_form::ConfigForm;
-use kraftlint_knowledge::image::DataKind;
+use kraftlint_knowledge::image::{BITNAMI_DATA_FOLDER, DataKind};
 use kraftlint_model::storage::mounts::is_at_or_below;
 
 /// The folder to suggest on a host, or if the image has no known data folder.
@@ -49,6 +49,14 @@ impl<'a> KeptDirectories<'a> {
             (None, [only]) => only,
             (None, _) => DEFAULT_DATA_FOLDER,
         }
+    }
+
+    /// Returns the subfolder of the intended volume in which Bitnami's image has left the data: `data` for a volume at
+    /// `/bitnami/kafka`. Returns `None` if the volume is mounted elsewhere, or if the node still has that image.
+    pub(super) fn subfolder_of_bitnami(&self) -> Option<&'static str> {
+        let subfolder = BITNAMI_DATA_FOLDER.strip_prefix(self.intended_mount?)?.strip_prefix('/')?;
+        let is_elsewhere = self.data_folder() != BITNAMI_DATA_FOLDER && !self.hides_image_programs;
+        is_elsewhere.then_some(subfolder)
     }
 
     /// Returns `true` if the image declares a volume below `target`, which hides that part of a volume mounted at

@@ -93,6 +93,9 @@ fn mount_claim_steps(data: &KeptDirectories<'_>, name: &str, old: Option<&PodVol
     if let Some(old) = old.filter(|old| !data.has_image_volume_below(old.path())) {
         let target = old.path();
         if !data.are_all_below(target) {
+            if let Some(subfolder) = data.subfolder_of_bitnami() {
+                return Vec::from_iter(data.move_to(&path::join(target, subfolder)));
+            }
             return vec![data.move_below(target, "")];
         }
         if old.has_sub_path || data.dirs.iter().all(|dir| dir != target) {

@@ -211,7 +211,10 @@ fn with_help(
     }
     steps.push(tools_before(cx, old).advice(AdminTask::Reassign { plan }));
     steps.push(roll_out_advice());
-    if old.is_kraft() {
+    // A broker that takes over the id must stay registered.
+    let is_id_reused =
+        old.id().is_some() && cx.new_nodes().any(|new| new.is_broker() && new.id() == old.id());
+    if old.is_kraft() && (brokers.is_empty() || !is_id_reused) {
         steps.push(unregister(&tools_after(cx, survivor), &brokers));
     }
 

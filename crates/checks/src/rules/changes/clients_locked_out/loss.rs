@@ -55,7 +55,9 @@ pub(super) fn find_losses<'m>(
     if listeners.iter().any(|new| new.opened_listener.port().is_none()) {
         return None;
     }
-    let Some(new) = listeners.iter().find(|new| is_reached_at_old_port(cx, pair, old, new)) else {
+    // If several listeners have the port, the one that keeps its name is meant.
+    let reached = listeners.iter().filter(|new| is_reached_at_old_port(cx, pair, old, new));
+    let Some(new) = reached.min_by_key(|new| new.opened_listener.name != old.opened_listener.name) else {
         return Some(vec![moved_or_removed(old, &listeners)?]);
     };
 

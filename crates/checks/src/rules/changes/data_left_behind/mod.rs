@@ -5,7 +5,7 @@
 
 mod successors;
 
-use super::advice::{NEW_CLUSTER, SEE_HOW_TO_MOVE_DATA};
+use super::advice::{NEW_CLUSTER, SEE_HOW_TO_MOVE_DATA, roll_out_advice};
 use crate::base::changes::view::{NodePair, may_have_data};
 use crate::base::changes::whole::WholeChange;
 use crate::base::prelude::*;
@@ -96,7 +96,35 @@ fn check_removed_nodes(
 
     let message =
         format!("the files no longer have {}, and no controller gets that metadata", join_nodes(&lost));
-    Some(deletion_finding(cx, &lost, message)?.advise(outcome).advise(KEEP_CONTROLLERS))
+    let finding = deletion_finding(cx, &lost, message)?.advise(outcome);
+    let keeps_majority = lost.len() * 2 < voters;
+    Some(match replace_dead_controllers(cx, change, &lost).filter(|_| keeps_majority) {
+        Some(steps) => finding
+            .advise("If the old disk still exists, move it as `kraftlint explain KL952` shows.")
+            .advise("If the host has died, and its disk is lost:")
+            .advise(steps),
+        None => finding.advise(KEEP_CONTROLLERS),
+    })
+}
+
+/// Returns the steps that show whether the quorum can do without the disks of the `lost` controllers. Returns `None` if
+/// no node stays that could be asked.
+fn replace_dead_controllers(
+    cx: &WholeChange<'_>,
+    change: &ClusterChange<'_>,
+    lost: &[&Node],
+) -> Option<Advice> {
+    let staying = change.nodes.iter().filter_map(|node| node.after.and(node.before));
+    let tools = KafkaTools::in_revision(&cx.before.model, staying.min_by_key(|old| !old.serves_clients())?);
+    let describe = tools.advice(AdminTask::command("metadata-quorum", "describe --replication"));
+    Some(Advice::Steps(vec![
+        describe.then(format!(
+            "Only go on if a majority of the voters runs without {}: one is the Leader, and the others have a Lag of 0.",
+            join_nodes(lost)
+        )),
+        format!("Make sure that {} cannot start again.", join_nodes(lost)).into(),
+        roll_out_advice(),
+    ]))
 }
 
 /// Returns a finding at the first of the `lost` nodes, whose help text says what becomes of their disks. Returns `None`

@@ -18,7 +18,8 @@ use crate::base::lookups::dynamic_quorum::QUORUM_VOTERS;
 use crate::base::lookups::extra_controller::is_extra_in_all_lists;
 use crate::base::lookups::founders::is_founder;
 use crate::base::prelude::*;
-use crate::base::wording::repair_page::TWO_NODES_WITH_ONE_ID;
+use crate::base::wording::quorum_kind::read_kraft_version;
+use crate::base::wording::repair_page::{ONE_STARTS_EMPTY, TWO_NODES_WITH_ONE_ID};
 use inspect_disks::{look_at_majority, look_into_new_directory, read_disks_step};
 use twins::NodesWithOneId;
 
@@ -186,10 +187,15 @@ fn wrong_disk_finding<'m>(
     if is_shared {
         return Some(finding.help(LEAVE_SHARED_DIR));
     }
+    let if_dynamic = format!("a controller that starts empty loses its vote: see {ONE_STARTS_EMPTY}.");
+    let check = read_kraft_version(cx.transition(), &if_dynamic).filter(|_| may_have_voted(cx, pair));
     if has_new_disk {
-        return Some(with_new_disk_advice(cx, repairs, pair, finding));
+        let mut finding = with_new_disk_advice(cx, repairs, pair, finding);
+        finding.advice.extend(check.map(Advice::from));
+        return Some(finding);
     }
 
+    finding.advice.extend(check.filter(|_| cluster_procedure.is_none()).map(Advice::from));
     finding.advice.extend(repair_that_keeps_disks(cx, pair).map(Advice::from));
     Some(
         finding

@@ -1,13 +1,14 @@
 //! Makes the steps in the help texts about a change safe to follow.
 //!
 //! A step that stops nodes is preceded by what must be done first, such as retaining their volume claims. If a step
-//! would still lose data, or apply files with which a node does not start, its whole procedure is replaced with that
+//! would still lose data, or apply a value that another finding calls wrong, its whole procedure is replaced with that
 //! obstacle. Printing only the earlier steps would not be safe, because they may be irreversible.
 
 use crate::base::changes::view::NodePair;
 use crate::base::platform::rolling::compose_project_and_service;
 use crate::base::prelude::*;
 use crate::base::wording::old_disks::{reset_rolling_partition_step, retain_claims_step};
+use crate::base::wording::quorum_kind::check_before_full_stop;
 use crate::rules::changes::erases_data::restart::erased_by_restart;
 use crate::rules::changes::save_data::save_data;
 use kraftlint_model::storage::disks::DataDir;
@@ -18,6 +19,13 @@ const KEEP_DATA_DIRECTORY: &str =
 /// The sentence that tells the user what to do before a procedure can be safe.
 struct Blocker(String);
 
+/// The findings about the files of the later revision.
+pub(crate) struct FileFindings<'f> {
+    pub(crate) all: &'f [Finding],
+    /// Returns `true` if no setting or comment hides the finding. This is slow.
+    pub(crate) is_shown: &'f (dyn Fn(&Finding) -> bool + Sync),
+}
+
 /// The risks of applying the change to one cluster.
 struct Safeguard<'s, 'm> {
     cx: &'s OneChange<'m>,
@@ -27,12 +35,13 @@ struct Safeguard<'s, 'm> {
     leaves_disk: bool,
     /// The nodes that start with the earlier files, but not with the later ones.
     broken: Vec<&'m Node>,
+    files: &'s FileFindings<'s>,
     /// The old and new node, by the new node.
     pairs: HashMap<NodeRef, NodePair<'m>>,
 }
 
 /// Rewrites the help text of each finding, so that its steps are safe to follow.
-pub(crate) fn make_steps_safe(cx: &OneChange<'_>, findings: &mut Sink) {
+pub(crate) fn make_steps_safe(cx: &OneChange<'_>, files: &FileFindings<'_>, findings: &mut Sink) {
     if findings.is_empty() {
         return;
     }
@@ -41,6 +50,7 @@ pub(crate) fn make_steps_safe(cx: &OneChange<'_>, findings: &mut Sink) {
     };
     let mut safeguard = Safeguard {
         cx,
+        files,
         erased: erased_by_restart(cx),
         leaves_disk: cx.pairs().any(|pair| cx.changed_dirs(pair).lost.iter().any(DataDir::is_persistent)),
         broken: cx.pairs().filter(is_newly_broken).map(|pair| pair.new).collect(),
@@ -50,22 +60,23 @@ pub(crate) fn make_steps_safe(cx: &OneChange<'_>, findings: &mut Sink) {
     let (repairs, others): (Vec<_>, Vec<_>) =
         findings.iter_mut().partition(|finding| finding.code == Code::KL975);
     for finding in others {
-        finding.advice = safeguard.safe_help(&finding.advice);
+        finding.advice = safeguard.safe_help(finding);
     }
     // The steps of KL975 format the disks again, so a stale `meta.properties` (KL134) does not block them.
     safeguard.broken.retain(|new| !cx.health.has_error(new.node_ref, &[Code::KL134]));
     for finding in repairs {
-        finding.advice = safeguard.safe_help(&finding.advice);
+        finding.advice = safeguard.safe_help(finding);
     }
 }
 
 impl Safeguard<'_, '_> {
-    /// Returns the `parts` of a help text with their preconditions. The first part that cannot be made safe is replaced
+    /// Returns the parts of the finding's help text with their preconditions. The first part that cannot be made safe is replaced
     /// with its [`Blocker`], and ends the help text.
-    fn safe_help(&self, parts: &[Advice]) -> Vec<Advice> {
+    fn safe_help(&self, finding: &Finding) -> Vec<Advice> {
         let mut help = Vec::new();
-        for part in parts {
-            match self.with_preconditions(part) {
+        for part in &finding.advice {
+            let safe = self.with_preconditions(part);
+            match safe.and_then(|safe| self.wrong_value(finding, part).map_or(Ok(safe), Err)) {
                 Ok(safe) => help.extend(safe),
                 Err(Blocker(blocker)) => {
                     let steps = vec![blocker.into(), "Then run kraftlint again for the other steps.".into()];
@@ -81,6 +92,40 @@ impl Safeguard<'_, '_> {
         help
     }
 
+    /// Returns a [`Blocker`] if `part` of the finding's help text would roll out a value that another finding calls wrong.
+    ///
+    /// Applying the files rolls out all of their values. A command only has the value that `finding` is about.
+    fn wrong_value(&self, finding: &Finding, part: &Advice) -> Option<Blocker> {
+        let applies_files = has_step(part, |step| matches!(step, Advice::Apply(..)));
+        if !applies_files && !has_step(part, |step| matches!(step, Advice::Run(_))) {
+            return None;
+        }
+
+        let is_rolled_out = |fault: &Finding| {
+            let (place, value) = (fault.primary.span, finding.primary.span);
+            let is_same_value = place.contains(value) || value.contains(place);
+            let is_same_key = !fault.keys.is_empty() && fault.keys.first() == finding.keys.first();
+            (is_same_value && fault.nodes.is_empty())
+                || ((applies_files || is_same_value || is_same_key) && self.comes_with_change(fault))
+        };
+        let faults = self.files.all.iter().filter(|fault| is_serious(fault) && is_rolled_out(fault));
+        let codes =
+            distinct(faults.filter(|fault| (self.files.is_shown)(fault)).map(|fault| fault.code.id()));
+        (!codes.is_empty()).then(|| Blocker(format!("First fix {} in the new files.", join_names(&codes))))
+    }
+
+    /// Returns `true` if `fault` is new on one of the cluster's nodes, or is about a value that changes there.
+    fn comes_with_change(&self, fault: &Finding) -> bool {
+        let mut nodes = self.cx.nodes.iter().filter_map(|node| Some((node.before, node.after?)));
+        nodes.any(|(old, new)| {
+            let is_as_before = |old: &Node| {
+                self.cx.before.problem_counts.has_error_or_warning(old.node_ref, &[fault.code])
+                    && fault.keys.first().is_none_or(|key| old.lookup(key).known() == new.lookup(key).known())
+            };
+            fault.nodes.contains(&new.node_ref) && !old.is_some_and(is_as_before)
+        })
+    }
+
     /// Returns `advice` with the preconditions of each step inserted before that step.
     fn with_preconditions(&self, advice: &Advice) -> Result<Vec<Advice>, Blocker> {
         match advice {
@@ -88,6 +133,9 @@ impl Safeguard<'_, '_> {
             Advice::All(parts) => Ok(vec![Advice::All(self.each_with_preconditions(parts)?)]),
             Advice::Apply(node, step) => {
                 let mut preconditions = self.preconditions(*node, *step)?;
+                if *step == ApplyStep::AllAtOnce {
+                    preconditions.splice(..0, check_before_full_stop(self.cx.transition()));
+                }
                 if self.leaves_disk && *step == ApplyStep::AllAtOnce {
                     preconditions.insert(0, KEEP_DATA_DIRECTORY.to_owned());
                 }
@@ -145,4 +193,20 @@ impl Safeguard<'_, '_> {
         compose_project_and_service(&self.cx.before.model, pair.old)
             .is_some_and(|old_name| Some(old_name) != compose_project_and_service(self.cx.model, pair.new))
     }
+}
+
+/// Returns `true` if `advice` or one of its nested steps meets the condition.
+fn has_step(advice: &Advice, condition: fn(&Advice) -> bool) -> bool {
+    match advice {
+        Advice::Steps(parts) | Advice::All(parts) => parts.iter().any(|part| has_step(part, condition)),
+        step => condition(step),
+    }
+}
+
+/// Returns `true` for an error, and for a warning that a node does not start or join.
+///
+/// KL134 is left out: it is about a `meta.properties`, which applying the files does not roll out.
+fn is_serious(fault: &Finding) -> bool {
+    let breaks_node = matches!(fault.impact.effect, Effect::RefusesStart | Effect::CannotJoin);
+    (fault.is_error() || (fault.is_error_or_warning() && breaks_node)) && fault.code != Code::KL134
 }
