@@ -31,12 +31,12 @@ pub(super) fn last_steps(findings: &PlanFindings<'_>) -> Vec<String> {
     let (topics, others): (Vec<&Diagnostic>, Vec<&Diagnostic>) =
         findings.reported.iter().partition(|finding| is_topic_edit(finding));
     let mut steps = Vec::from_iter(step_for_settings(&others));
-    steps.extend(topics.iter().map(|finding| finding.help.to_string()));
+    steps.extend(distinct(topics.iter().map(|finding| finding.help.to_string())));
 
     let accepted = findings.accepted.iter().filter(|finding| can_wait(finding));
     let needed = accepted.filter(|finding| finding.severity > Severity::Info || is_topic_edit(finding));
-    steps.extend(needed.map(|finding| step_for_accepted(finding)));
-    distinct(steps)
+    steps.extend(distinct(needed.map(|finding| step_for_accepted(finding))));
+    steps
 }
 
 /// Returns the whole help text as a step, because the plan does not print that of an accepted finding.

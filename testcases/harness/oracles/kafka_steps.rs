@@ -24,6 +24,13 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("procedures::the waits use a listener that both revisions have", waits),
         trial("procedures::no plan restarts a node next to a lone voter", lone_voter),
         trial("procedures::a large message fits after the plan's --alter", altered_topic),
+        trial("procedures::a voter list does not prove a static quorum from 4.1 on", kind_of_quorum),
+        trial("procedures::a dead controller is replaced after a check", dead_controller),
+        trial("procedures::an accepted image change keeps its chown", new_owner),
+        trial("procedures::an accepted removal keeps its steps around the plan", removed_broker),
+        trial("procedures::a new directory is formatted while its node is stopped", new_directory),
+        trial("procedures::producers are deployed after a higher limit", producers),
+        trial("procedures::no help rolls out a wrong value", wrong_value),
     ]
 }
 
@@ -179,7 +186,7 @@ fn new_broker(c: &mut Complaints) {
     let grown = [three("4.3.1", STATIC), host(4, "broker", "4.3.1", STATIC)].concat();
     let lines = instructions("broker", three("4.3.1", STATIC), grown);
 
-    check_order(c, &lines, &["(id 4)", "does not move partitions", "--execute"]);
+    check_order(c, &lines, &["(id 4)", "does not move partitions", "--execute", "\"replicas\":"]);
     c.has(&lines, &["first read its meta.properties"]);
     c.lacks(&lines, &["add-controller"]);
     check_followed(c, &lines, &recorded::cases("changes"), &["broker-replaced"]);
@@ -243,6 +250,7 @@ fn altered_topic(c: &mut Complaints) {
 
         let lines = instructions("topic", files(recording), files(edited));
         let printed = Vec::from_iter(lines.split('`').filter(|part| part.contains("--bootstrap-server")));
+        c.has(lines.lines().last().unwrap(), &["deploy any producer"]);
         c.equal("the commands", &altered["by_hand"], &Value::from(printed));
         c.has(
             text(&edited["outcome"]["shown"]),
@@ -251,4 +259,150 @@ fn altered_topic(c: &mut Complaints) {
         c.has(text(&altered["outcome"]["shown"]), &["PartitionCount: 2", "compact,delete", "5000000"]);
         c.lacks(text(&altered["outcome"]["shown"]), &["retention.ms", "the server will accept"]);
     }
+}
+
+fn kind_of_quorum(c: &mut Complaints) {
+    const READ: &str = "kraft.version is 1";
+    let moved = |release| edited(three(release, STATIC), ":9093", ":9193");
+
+    let lines = instructions("kind", three("4.3.1", STATIC), moved("4.3.1"));
+    let first = lines.lines().next().unwrap();
+    check_order(c, first, &["kafka-features.sh", READ, "do not stop all nodes", "three rolling restarts"]);
+    check_followed(c, first, &recorded::cases("changes"), &["controller-in-three-rolls-after-finalizing"]);
+    let with_help = plan_in_json("kind", three("4.3.1", STATIC), moved("4.3.1"));
+    c.equal("mentions in the help and the plan", &2, &with_help.matches(READ).count());
+
+    c.lacks(&plan_in_json("kind", three("4.0.1", STATIC), moved("4.0.1")), &[READ]);
+    c.lacks(&plan_in_json("kind", three("4.1.0", STATIC), three("4.3.1", STATIC)), &[READ]);
+    let renamed = edited(three("4.3.1", STATIC), "PLAINTEXT://", "INNER://");
+    let map = "inter.broker.listener.name=INNER\nlistener.security.protocol.map=INNER:PLAINTEXT,CONTROLLER:PLAINTEXT";
+    let only_brokers = edited(renamed, "log.dirs", &format!("{map}\nlog.dirs"));
+    let plan = plan_in_json("kind", three("4.3.1", STATIC), only_brokers);
+    c.has(&plan, &["Stop all nodes"]);
+    c.lacks(&plan, &[READ]);
+}
+
+fn dead_controller(c: &mut Complaints) {
+    let cluster = |release: &str| -> Files {
+        let combined = (1..=2).flat_map(|id| host(id, "broker,controller", release, STATIC));
+        combined.chain(host(3, "controller", release, STATIC)).collect()
+    };
+    let replaced = |files: Files, old: &str, new: &str| -> Files {
+        let files = edited(files, &format!("{old}:"), &format!("{new}:")).into_iter();
+        files.map(|(name, content)| (name.replace(old, new), content)).collect()
+    };
+    let mut after = replaced(cluster("4.3.1"), "k3", "k7");
+
+    let refused = plan_in_json("dead", cluster("4.3.1"), after.clone());
+    check_order(
+        c,
+        &refused,
+        &["If the host has died", "describe --replication", "a majority", "--add-ignore"],
+    );
+    let most_replaced = plan_in_json("dead", cluster("4.3.1"), replaced(after.clone(), "k2", "k8"));
+    c.has(&most_replaced, &["Keep the controllers"]);
+    c.lacks(&most_replaced, &["If the host has died"]);
+
+    after.push((".kraftlint-deletions".to_owned(), "KL970 k3/server: the disk has failed\n".to_owned()));
+    let lines = instructions("dead", cluster("4.3.1"), after);
+    check_order(c, &lines, &["kraft.version", "a majority", "cannot start again", "Start ", "Update "]);
+    let checks = Vec::from_iter(lines.lines().take(3)).join("\n");
+    check_followed(c, &checks, &recorded::cases("changes"), &["dead-controller-replaced"]);
+}
+
+fn new_owner(c: &mut Complaints) {
+    let project = |comment: &str, image: &str, user: u32| -> Files {
+        let service = |id| {
+            format!(
+                "  k{id}:
+    {comment}
+    image: {image}
+    user: '{user}'
+    volumes: ['/srv/k{id}:/var/lib/kafka/data']
+    environment:
+      CLUSTER_ID: Mx4tG0nVQ7e2rWb9ZyHcuA
+      KAFKA_NODE_ID: {id}
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@k1:9093,2@k2:9093,3@k3:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://k{id}:9092
+      KAFKA_LOG_DIRS: /var/lib/kafka/data
+"
+            )
+        };
+        vec![("compose.yml".to_owned(), format!("services:\n{}", String::from_iter((1..=3).map(service))))]
+    };
+    let before = |user| project("", "confluentinc/cp-kafka:8.0.0", user);
+
+    let after = project("# kraftlint: ignore[KL955] planned", "apache/kafka:4.0.0", 1000);
+    let lines = instructions("owner", before(1001), after);
+    for id in 1..=3 {
+        let steps = [format!("stop k{id}"), format!("/srv/k{id}"), format!("--no-deps k{id}")];
+        check_order(c, &lines, &steps.each_ref().map(String::as_str));
+    }
+    check_order(c, &lines, &["chown -R 1000", "--no-deps k1", "Only go on when", "stop k2"]);
+
+    c.lacks(
+        &instructions("owner", before(1000), project("", "apache/kafka:4.0.0", 1000)),
+        &["chown", " stop "],
+    );
+}
+
+fn removed_broker(c: &mut Complaints) {
+    let before = || [three("4.3.1", STATIC), host(4, "broker", "4.3.1", STATIC)].concat();
+    let accepted =
+        edited(three("4.3.1", STATIC), "process.roles", "# kraftlint: ignore[KL958] emptied\nprocess.roles");
+
+    let lines = instructions("removed", before(), accepted.clone());
+    check_order(c, &lines, &["without broker 4", "Retire ", "unregister"]);
+
+    let successor = edited(host(5, "broker", "4.3.1", STATIC), "node.id=5", "node.id=4");
+    c.lacks(&instructions("removed", before(), [accepted, successor].concat()), &["unregister"]);
+}
+
+fn new_directory(c: &mut Complaints) {
+    let after = edited(three("4.3.1", STATIC), "/srv/kafka", "/srv/kafka,/mnt/kafka");
+    let lines = instructions("directory", three("4.3.1", STATIC), after);
+    check_order(c, &lines, &["Stop ", "format its new directory", "Update "]);
+}
+
+fn producers(c: &mut Complaints) {
+    let files = |accepted: u32, sent: u32| {
+        let limit = format!("message.max.bytes={accepted}\nreplica.fetch.max.bytes=8000000\nlog.dirs");
+        let mut files = edited(three("4.3.1", STATIC), "log.dirs", &limit);
+        let producer = format!("bootstrap.servers=k1:9092\nmax.request.size={sent}\n");
+        files.push(("scanner/producer.properties".to_owned(), producer));
+        files
+    };
+    let plan = |after| instructions("producers", files(2_000_000, 2_000_000), after);
+
+    c.has(
+        plan(files(8_000_000, 8_000_000)).lines().last().unwrap(),
+        &["deploy the producer scanner/producer"],
+    );
+    c.has(plan(files(8_000_000, 2_000_000)).lines().last().unwrap(), &["deploy any producer"]);
+    c.lacks(&plan(edited(files(2_000_000, 2_000_000), "4.3.1", "4.3.0")), &["producer"]);
+}
+
+fn wrong_value(c: &mut Complaints) {
+    const FIX_FIRST: &str = "First fix KL";
+    let plan = |before, after| plan_in_json("wrong", before, after);
+
+    let typo = host(1, "broker,controller", "3.9.2", &STATIC.replace("k2:9093", "k2:9039"));
+    let others = (2..=3).flat_map(|id| host(id, "broker,controller", "3.9.2", STATIC));
+    let refused = plan(three("3.9.2", STATIC), others.chain(typo).collect());
+    c.has(&refused, &["KL961", FIX_FIRST]);
+    c.lacks(&refused, &["Stop all nodes"]);
+    c.lacks(&plan(three("3.9.2", STATIC), edited(three("3.9.2", STATIC), ":9093", ":9039")), &[FIX_FIRST]);
+
+    let with_topic = |replicas: u32| {
+        let create = "kafka-topics.sh --bootstrap-server k1:9092 --create --if-not-exists --topic scans";
+        let script = format!("#!/bin/sh\n{create} --replication-factor {replicas}\n");
+        [three("3.9.2", STATIC), vec![("topics.sh".to_owned(), script)]].concat()
+    };
+    let refused = plan(with_topic(2), with_topic(5));
+    c.has(&refused, &["KL965", FIX_FIRST]);
+    c.lacks(&refused, &["--execute"]);
+    c.has(&plan(with_topic(2), with_topic(3)), &["--execute"]);
 }

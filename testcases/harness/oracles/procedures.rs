@@ -16,10 +16,14 @@ const PROCEDURES: &[(&str, &str, &[&str])] = &[
     ("KL710", "users", &["scram-user-created-before-full-stop"]),
     ("KL956", "remove status", &["controller-added-and-removed"]),
     ("KL958", "reassign unregister", &["broker-replaced", "broker-emptied-and-role-removed"]),
-    ("KL961", "listener drop", &["inter-broker-all-stopped", "controller-all-stopped"]),
+    (
+        "KL961",
+        "listener drop",
+        &["inter-broker-all-stopped", "controller-all-stopped", "controller-in-three-rolls-after-finalizing"],
+    ),
     ("KL961", "second-user", &["plain-second-user", "scram-second-user"]),
     ("KL965", "users", &["scram-clients-after-format", "scram-user-created-before-full-stop"]),
-    ("KL975", "mirror empty", &["repair-of-both-ids", "repair-of-a-broker-id"]),
+    ("KL975", "mirror empty", &["repair-of-both-ids", "repair-of-a-broker-id", "dead-controller-replaced"]),
     ("KL975", "lag empty format remove status add", &["repair-of-a-dynamic-voter"]),
     ("KL975", "mirror empty copy-back", &["repair-of-separate-quorums"]),
     ("KL975", "lag", &["repair-of-a-voter-list"]),
@@ -48,8 +52,11 @@ const PAGES: &[(&str, &[&str])] = &[
             "scram-in-three-rolls",
             "controller-in-three-rolls-on-4",
             "controller-in-three-rolls-dynamic",
+            "controller-in-three-rolls-after-finalizing",
+            "initial-controllers-in-third-roll",
         ],
     ),
+    ("KL970-data-left-behind", &["dead-controller-replaced"]),
 ];
 
 /// What a help tells Kafka to do, and the words that show it. What the platform does is left out.

@@ -29,7 +29,7 @@ pub(crate) fn read_kraft_version(cluster: ClusterTransition<'_>, if_dynamic: &st
 }
 
 /// Returns the step that precedes a change to the set of voters.
-pub(crate) fn check_before_changing_voters(cluster: ClusterTransition<'_>) -> Option<String> {
+pub(super) fn check_before_changing_voters(cluster: ClusterTransition<'_>) -> Option<String> {
     read_kraft_version(
         cluster,
         "the voter list does not decide who votes. Then run remove-controller for each controller that leaves, \
@@ -50,7 +50,7 @@ pub(crate) fn check_before_full_stop(cluster: ClusterTransition<'_>) -> Option<S
         return None;
     };
     let if_dynamic = format!(
-        "do not stop all nodes, because the voters would not find each other again. Instead, {instead}."
+        "do not stop all nodes, because the voters would not find each other again. Instead, {instead}. Only go on if the level is 0, or kraft.version is not listed."
     );
     read_kraft_version(cluster, &if_dynamic)
 }

@@ -10,10 +10,13 @@ use crate::base::lookups::dynamic_quorum::QUORUM_BOOTSTRAP_SERVERS;
 use crate::base::platform::operators::operator_sets_quorum;
 use crate::base::prelude::*;
 use crate::base::wording::generated::{GeneratedPart, controlling_input, why_voters_cannot_change};
-use crate::base::wording::quorum_kind::check_before_changing_voters;
+use crate::base::wording::quorum_kind::read_kraft_version;
 
 const PROMOTE_BROKERS: &str = "Keep the list for now, and start the new voters as brokers, so that they copy the \
     metadata first: `kraftlint explain KL956` has the steps.";
+
+const IF_DYNAMIC: &str = "keep the list for now: only add-controller and remove-controller change the voters, as \
+    `kraftlint explain KL956` shows.";
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let Some(old) = cx.old_nodes().find(|old| old.is_controller() && cx.may_have_data(old)) else { return };
@@ -108,7 +111,7 @@ fn check_static_quorum(cx: &OneChange<'_>) -> Option<Finding> {
         return Some(finding.advise(keep));
     }
     let advice = static_quorum_advice(cx, &voters, new);
-    Some(match check_before_changing_voters(cx.transition()) {
+    Some(match read_kraft_version(cx.transition(), IF_DYNAMIC) {
         Some(check) => finding.advise(check).advise("For a static quorum:").advise(advice),
         None => finding.advise(advice),
     })

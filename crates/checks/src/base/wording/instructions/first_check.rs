@@ -45,10 +45,8 @@ impl RolloutInstructions<'_> {
         check.push(self.advice_for_down_nodes(first, steps));
         check.extend(kafka.wait_for_format_warning());
         if !self.manual_steps.for_stopped(restarts.iter().copied()).is_empty() {
-            check.push(
-                "Before you start such a node, take the step below for the time while it is stopped."
-                    .to_owned(),
-            );
+            check
+                .push("Even then, first do what the steps below ask for while a node is stopped.".to_owned());
         }
 
         let mut lines = vec![check.join(" ")];

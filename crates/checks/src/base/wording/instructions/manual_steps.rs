@@ -2,6 +2,7 @@
 //!
 //! An accepted finding is no longer printed, but what its help text asks for may still have to be done.
 
+use super::without_repeats;
 use crate::base::changes::transition::ClusterTransition;
 use crate::base::diagnostic::own_commands::{IF_FINDING_REMAINS, WHILE_STOPPED};
 use crate::base::diagnostic::{Diagnostic, HelpPart};
@@ -12,7 +13,7 @@ use crate::base::prelude::*;
 pub struct ManualSteps {
     /// The steps before any node gets the change.
     pub before: Vec<String>,
-    /// The steps between stopping and starting a node, by the node's name.
+    /// What to do between stopping and starting a node, as the rest of a sentence, by the node's name.
     while_stopped: HashMap<String, Vec<String>>,
     /// The steps after all nodes have the change.
     pub(super) after: Vec<String>,
@@ -34,8 +35,8 @@ impl ManualSteps {
                 }
             }
         }
-        steps.before = distinct(steps.before);
-        steps.after = distinct(steps.after);
+        steps.before = without_repeats(steps.before.into_iter());
+        steps.after = without_repeats(steps.after.into_iter());
         steps
     }
 
@@ -44,8 +45,7 @@ impl ManualSteps {
             let HelpPart::Text(text) = part else { continue };
             let Some(task) = text.strip_prefix(WHILE_STOPPED) else { continue };
             for node in &finding.nodes {
-                let step = format!("While {} is stopped,{task}", mention(node));
-                self.while_stopped.entry(node.clone()).or_default().push(step);
+                self.while_stopped.entry(node.clone()).or_default().push(task.to_owned());
             }
         }
     }
@@ -66,6 +66,11 @@ impl ManualSteps {
 
     /// Returns the steps that must be taken while `nodes` are stopped.
     pub(super) fn for_stopped<'m>(&self, nodes: impl IntoIterator<Item = &'m Node>) -> Vec<String> {
-        nodes.into_iter().filter_map(|node| self.while_stopped.get(&node.name)).flatten().cloned().collect()
+        let mut steps = Vec::new();
+        for node in nodes {
+            let tasks = self.while_stopped.get(&node.name).into_iter().flatten();
+            steps.extend(tasks.map(|task| format!("While {node} is stopped,{task}")));
+        }
+        steps
     }
 }

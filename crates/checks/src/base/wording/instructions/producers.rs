@@ -28,9 +28,7 @@ impl RolloutInstructions<'_> {
             [only] => format!("the producer {only}"),
             names => format!("the producers {}", join_names(names)),
         };
-        Some(format!(
-            "Deploy {producers} last: larger messages are rejected until all brokers and topics have the higher limit."
-        ))
+        Some(format!("Only now, when all brokers and topics have the higher limit, deploy {producers}."))
     }
 
     /// Returns `true` if a topic that both revisions have accepts larger messages after the change.

@@ -191,7 +191,7 @@ fn wrong_disk_finding<'m>(
     let check = read_kraft_version(cx.transition(), &if_dynamic).filter(|_| may_have_voted(cx, pair));
     if has_new_disk {
         let mut finding = with_new_disk_advice(cx, repairs, pair, finding);
-        finding.advice.extend(check.map(Advice::from));
+        finding.advice.splice(..0, check.map(Advice::from));
         return Some(finding);
     }
 

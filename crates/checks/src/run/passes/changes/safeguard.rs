@@ -101,14 +101,15 @@ impl Safeguard<'_, '_> {
             return None;
         }
 
-        let is_rolled_out = |fault: &Finding| {
+        let is_rolled_out = |fault: &&Finding| {
             let (place, value) = (fault.primary.span, finding.primary.span);
-            let is_same_value = place.contains(value) || value.contains(place);
+            if place.contains(value) || value.contains(place) {
+                return fault.nodes.is_empty() || self.comes_with_change(fault);
+            }
             let is_same_key = !fault.keys.is_empty() && fault.keys.first() == finding.keys.first();
-            (is_same_value && fault.nodes.is_empty())
-                || ((applies_files || is_same_value || is_same_key) && self.comes_with_change(fault))
+            (applies_files || is_same_key) && breaks_nodes(fault) && self.comes_with_change(fault)
         };
-        let faults = self.files.all.iter().filter(|fault| is_serious(fault) && is_rolled_out(fault));
+        let faults = self.files.all.iter().filter(|fault| calls_value_wrong(fault)).filter(is_rolled_out);
         let codes =
             distinct(faults.filter(|fault| (self.files.is_shown)(fault)).map(|fault| fault.code.id()));
         (!codes.is_empty()).then(|| Blocker(format!("First fix {} in the new files.", join_names(&codes))))
@@ -203,10 +204,13 @@ fn has_step(advice: &Advice, condition: fn(&Advice) -> bool) -> bool {
     }
 }
 
-/// Returns `true` for an error, and for a warning that a node does not start or join.
-///
-/// KL134 is left out: it is about a `meta.properties`, which applying the files does not roll out.
-fn is_serious(fault: &Finding) -> bool {
-    let breaks_node = matches!(fault.impact.effect, Effect::RefusesStart | Effect::CannotJoin);
-    (fault.is_error() || (fault.is_error_or_warning() && breaks_node)) && fault.code != Code::KL134
+/// Returns `true` for an error or a warning about something that has an effect. KL134 is about a `meta.properties`,
+/// which applying the files does not roll out.
+fn calls_value_wrong(fault: &Finding) -> bool {
+    fault.is_error_or_warning() && fault.impact.effect != Effect::Hygiene && fault.code != Code::KL134
+}
+
+/// Returns `true` for an error, and for a finding that a node does not start or join.
+fn breaks_nodes(fault: &Finding) -> bool {
+    fault.is_error() || matches!(fault.impact.effect, Effect::RefusesStart | Effect::CannotJoin)
 }
