@@ -204,10 +204,11 @@ fn has_step(advice: &Advice, condition: fn(&Advice) -> bool) -> bool {
     }
 }
 
-/// Returns `true` for an error or a warning about something that has an effect. KL134 is about a `meta.properties`,
-/// which applying the files does not roll out.
+/// Returns `true` for an error, and for a warning that a value does not work. A value that is only risky, such as one
+/// replica, may be intended. KL134 is about a `meta.properties`, which applying the files does not roll out.
 fn calls_value_wrong(fault: &Finding) -> bool {
-    fault.is_error_or_warning() && fault.impact.effect != Effect::Hygiene && fault.code != Code::KL134
+    let does_not_work = breaks_nodes(fault) || fault.impact.effect == Effect::Misbehaves;
+    fault.is_error_or_warning() && does_not_work && fault.code != Code::KL134
 }
 
 /// Returns `true` for an error, and for a finding that a node does not start or join.
