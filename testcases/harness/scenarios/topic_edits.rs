@@ -191,7 +191,8 @@ fn retention(c: &mut Complaints) {
 
 fn order(c: &mut Complaints) {
     let one = "CREATE --topic a --replication-factor 1";
-    let three = "CREATE --topic a --replication-factor 3 --config min.insync.replicas=2";
+    let three = "# kraftlint: ignore[KL310] the other brokers are elsewhere\n\
+                 CREATE --topic a --replication-factor 3 --config min.insync.replicas=2";
     let is_reassigned_first = |before, after| {
         let findings = plan_for_script(before, after).findings;
         findings.find("--execute").unwrap() < findings.find("kafka-configs").unwrap()
