@@ -45,10 +45,8 @@ pub(super) fn doubts<'r>(
     let mut doubts = BTreeMap::new();
     let changed = BTreeMap::from_iter(new.edited_lines(&old));
     for (file, mut removed) in old.edited_lines(&new) {
-        // It is harmless to stop calling a task that deletes data, or an admin tool.
-        removed.retain(|line| {
-            !matches!(line.reason, LineRelevance::CallsRemoval | LineRelevance::RunsAdminTool)
-        });
+        // It is harmless to stop calling a task that deletes data.
+        removed.retain(|line| line.reason != LineRelevance::CallsRemoval);
         let changed_numbers = Vec::from_iter(changed.get(file).into_iter().flatten().map(|line| line.number));
         if !NewReviewComments::new(before, after, file).cover_removal(removed.len(), &changed_numbers)
             && let Some(doubt) = old.describe(file, &removed, "removed")

@@ -280,7 +280,7 @@ edits:
       - {compose.override.yml: "services:\n  init: {image: 'apache/kafka:4.1.0', profiles: [tools], command: 'TOPICS kafka:9094 «--describe¦--delete» --topic a'}", finds: KL974 --delete}
       - {compose.override.yml: "services:\n  init: {image: 'apache/kafka:4.1.0', profiles: [reset], command: 'TOPICS kafka:9094 «--describe¦--delete» --topic a'}", plan: needs review}
       - {compose.override.yml: "services:\n  «a¦b»: {image: 'apache/kafka:4.1.0', command: 'TOPICS kafka:9094 --delete --topic a'}"}
-      - {compose.override.yml: "services:\n  init:\n    image: apache/kafka:4.1.0\n    command: [sh, -c, 'TOPICS kafka:9094 --create --topic a«¦ && TOPICS kafka:9094 --delete --topic a»']"}
+      - {compose.override.yml: "services:\n  init:\n    image: apache/kafka:4.1.0\n    command: [sh, -c, 'TOPICS kafka:9094 --create --topic a«¦ && TOPICS kafka:9094 --delete --topic a»']", finds: KL974 --delete}
       - {up.sh: "DC up -d\n«¦TOPICS localhost:9092 --create --topic ping\nTOPICS localhost:9092 --delete --topic ping»"}
       - {up.sh: "DC up -d\n«¦T=ping-$RANDOM\nfor do in delete create delete; do TOPICS localhost:9092 --$do --topic $T; done»"}
       - {up.sh: "DC up -d\n«¦TOPICS mq.other.example:9092 --delete --topic a\nTOPICS $OTHER --delete --topic a»"}
@@ -421,6 +421,12 @@ edits:
       - {.gitlab-ci.yml: "smoke:\n  environment: review/$BRANCH\n  script: [DC down «¦-v», DC up -d]"}
       - {.github/workflows/tests.yml: "jobs:\n release:\n  runs-on: self-hosted\n  steps:\n  - run: DC down «¦-v» && DC up -d", finds: KL974 -v}
       - {.github/workflows/release.yml: "jobs:\n build:\n  runs-on: ubuntu-latest\n  steps:\n  - run: DC down «¦-v» && DC up -d"}
+      - {WORKFLOW: "jobs:\n release:\n  runs-on: ubuntu-latest\n  environment: pypi\n  steps:\n  - run: DC «up -d¦-p ci down -v && DC -p ci up -d»", plan: nothing to do}
+      - {upgrade-test.sh: "trap 'DC down' EXIT\nDC down «¦-v»\nDC up -d"}
+      - {go.sh: "«DC up -d¦»", bin/go.sh: "«¦DC down -v\nDC up -d»", finds: KL974 -v}
+      - {again.sh: "«¦DC down -v\nDC up -d»", cron/shop: "«¦0 3 * * * /srv/shop/again.sh»", finds: KL974 -v}
+      - {start-prod.sh: "«¦DC down -v\nDC up -d»", finds: KL974 -v}
+      - {deploy.sh: "if grep -q RESET=true .env; then DC down «¦-v»; fi\nDC up -d", plan: needs review}
       - {deploy.sh: "if cmp -s a b; then date; else DC down «¦-v»; fi\nDC up -d", finds: KL974 -v}
       - {deploy.sh: "git diff --quiet || DC down «¦-v»\nDC up -d", finds: KL974 -v}
       - {deploy.sh: "if cmp -s a b; then date; elif [ $1 = new ]; then DC down «¦-v»; fi\nDC up -d", plan: needs review}
@@ -432,8 +438,12 @@ edits:
     volume:
       - {deploy.sh: "read -p 'Erase all volumes? ' a\n[ $a = y ] || exit\nDC down «¦-v»\nDC up -d", plan: needs review}
       - {Makefile: "up:\n«¦\t@echo 'All data will be lost.'\n\t@read a && [ $$a = y ]\n\tDC down -v\n»\tDC up -d", plan: needs review}
+      - {deploy.sh: "read -p 'This deletes the data. Press Enter'\nDC down «¦-v»\nDC up -d", plan: needs review}
+      - {deploy.sh: "echo 'No data will be lost.'\nread -p 'Press Enter'\nDC down «¦-v»\nDC up -d", finds: KL974 -v}
+      - {deploy.sh: "read -p 'Delete the Grafana volume? ' a\n[ $a = y ] || exit\nDC down «¦-v»\nDC up -d", finds: KL974 -v}
+      - {deploy.sh: "read -p 'Delete all data? ' a\nDC down «¦-v»\nDC up -d", finds: KL974 -v}
       - {deploy.sh: "read -p 'Deploy now? ' a\n[ $a = y ] || exit\nDC down «¦-v»\nDC up -d", finds: KL974 -v}
-      - {deploy.sh: "read -p 'Delete the cache volume? ' a\n[ $a = y ] && docker volume rm shop_cache\nDC down «¦-v»\nDC up -d", finds: KL974 -v}
+      - {deploy.sh: "read -p 'Delete the volume of the cache? ' a\n[ $a = y ] && docker volume rm shop_cache\nDC down «¦-v»\nDC up -d", finds: KL974 -v}
       - {deploy.sh: "if [ -t 0 ]; then read -p 'Delete all data? ' a; fi\nDC down «¦-v»\nDC up -d", finds: KL974 -v}
       - {deploy.sh: "«¦yes | ./ask.sh»\nDC up -d", ask.sh: "read -p 'Delete all data? ' a\nDC down -v", finds: KL974 -v}
 
@@ -444,6 +454,11 @@ edits:
       - {up.sh: "kubectl scale sts kafka --replicas=0\n«¦kubectl delete pvc/data-kafka-0»\nkubectl scale sts kafka --replicas=1", finds: KL974 pvc/data-kafka-0}
       - {up.sh: "«¦kubectl delete pvc -l app=web\nkubectl delete pvc data-web-0\nkubectl delete ns web»\nkubectl apply -f k8s"}
       - {up.sh: "«¦[ $1 = new ] && kubectl delete pvc --all»\nkubectl apply -f k8s", plan: needs review}
+      - {deploy.sh: "kubectl apply -f k8s\n«¦kubectl delete pvc data-kafka-0»", finds: KL974 pvc}
+      - {deploy.sh: "«¦kubectl -n $NS delete pvc --all»\nkubectl -n $NS apply -f k8s", finds: KL974 pvc}
+      - {deploy.sh: "«¦kubectl -n $PREVIEW delete pvc --all\nkubectl --context ci delete pvc --all»\nkubectl apply -f k8s"}
+      - {WORKFLOW: "jobs:\n ship:\n  runs-on: ubuntu-latest\n  environment: production\n  steps:\n  - run: «¦kubectl delete pvc --all && »kubectl apply -f k8s", finds: KL974 pvc}
+      - {WORKFLOW: "jobs:\n upgrade:\n  runs-on: ubuntu-latest\n  steps:\n  - uses: helm/kind-action@v1\n  - run: «¦kubectl delete pvc --all && »kubectl apply -f k8s"}
       - {off.sh: "kubectl delete -f k8s\n«¦kubectl delete pvc --all»"}
 
   playbooks:
@@ -505,7 +520,12 @@ edits:
       - {topics.sh: "TOPICS mq.shop.internal:9092 --create --topic a --config retention.ms=1000\n«¦CONFIGS mq.shop.internal:9092 --topic a --add-config retention.ms=9000»", plan: needs review}
       - {acl.sh: "kafka-acls.sh --bootstrap-server mq.shop.internal:9092 «--list¦--remove» --topic a", plan: needs review}
       - {acl.sh: "«¦# kraftlint: ignore[KL903] agreed\n»kafka-acls.sh --bootstrap-server mq.shop.internal:9092 «--list¦--remove» --topic a", plan: nothing to do}
-      - {acl.sh: "kafka-acls.sh --bootstrap-server mq.shop.internal:9092 «--remove¦--list» --topic a", plan: nothing to do}
+      - {acl.sh: "kafka-acls.sh --bootstrap-server mq.shop.internal:9092 «--remove¦--list» --topic a", plan: needs review}
+      - {topics.sh: "TOPICS mq.shop.internal:9092 --create --topic «a¦firmware.upgrade»", plan: nothing to do}
+      - {stop.sh: "TOPICS mq.shop.internal:9092 «--list¦--delete --topic a»", plan: needs review}
+      - {off.sh: "TOPICS mq.shop.internal:9092 «--list¦--delete --topic a»\nsystemctl stop kafka", plan: needs review}
+      - {topics.sh: "«¦# kraftlint: ignore[KL962] agreed\n»CONFIGS mq.shop.internal:9092 --topic a --add-config retention.ms=«9000¦1000»", plan: 'Verdict: nothing to do'}
+      - {a.sh: "«keep() { CONFIGS mq.shop.internal:9092 --topic $1 --add-config retention.ms=$2; }\nkeep a 1000¦»", deploy.sh: "«¦CONFIGS mq.shop.internal:9092 --topic a --add-config retention.ms=9000»"}
       - {ops.py: "run(['kafka-consumer-groups', '--group', 'a', '--reset-offsets', '«--dry-run¦--execute»'])", plan: needs review}
       - {topics.sh: "TOPICS mq.shop.internal:9092 --list\n«¦TOPICS mq.shop.internal:9092 --create --topic a»", plan: nothing to do}
       - {ops.py: "run(['systemctl', '«enable¦disable»', 'kafka-cluster'])", plan: nothing to do}
@@ -539,6 +559,13 @@ edits:
               image: busybox:1.37
               volumes: ['data:/d']
               command: [sh, -c, '«¦[ -f /d/.v2 ] || rm -rf /d/*; »touch /d/.v2']
+        plan: needs review
+      - compose.override.yml: |-
+          services:
+            prepare:
+              image: busybox:1.37
+              volumes: ['data:/d']
+              command: [sh, -c, '«true¦[ -f /d/.busy ] && rm -rf /d/*; touch /d/.busy»']
         plan: needs review
       - compose.override.yml: |-
           services:

@@ -50,6 +50,8 @@ pub struct DataRemoval {
     /// Whether the removal is uncertain: the command may be meant for other containers, and only the routine's commands suggest that it
     /// is a deploy.
     pub is_guess: bool,
+    /// Whether the routine creates the topic before it deletes it. That only loses data if the topic already exists.
+    pub follows_creation: bool,
     pub data: RemovedData,
     /// The position in [`DeployRoutine::starts`] of the start that shares a branch with the command. `None` if it is in no branch.
     pub branch: Option<usize>,

@@ -41,7 +41,8 @@ pub fn may_change_cluster(text: &str) -> bool {
 
 /// Returns `true` if `statement` calls an admin tool that alters or deletes something.
 pub fn changes_cluster(statement: &str) -> bool {
-    let words = Vec::from_iter(statement.split(|c: char| !c.is_ascii_alphanumeric() && c != '-'));
+    let words = statement.split(|c: char| !c.is_ascii_alphanumeric() && !"-._".contains(c));
+    let words = Vec::from_iter(words.map(|word| word.trim_end_matches(".sh").trim_end_matches(".bat")));
     let is_changing = |word: &&str| CHANGING_WORDS.contains(&word.trim_end_matches("-offsets"));
     if words.contains(&"--dry-run") && !words.contains(&"--execute") {
         return false;

@@ -157,8 +157,11 @@ impl NodeCommandReader<'_> {
 
         // A command that deletes the data each time hides one that only does so once.
         let earlier = self.effects.erasure.take();
-        let erasures =
-            [earlier, first_erasure(&script.commands, dirs), one_time_erasure(&script.commands, dirs)];
+        let erasures = [
+            earlier,
+            first_erasure(&script.commands, dirs),
+            one_time_erasure(&self.reader.sources, &script.commands, dirs),
+        ];
         self.effects.erasure = erasures.into_iter().flatten().min_by_key(|erasure| erasure.marker.is_some());
         self.effects.created_files.extend(created_files(&script.commands).map(str::to_owned));
         unknown_command_digests(&self.reader.sources, script, &effective_code, dirs)

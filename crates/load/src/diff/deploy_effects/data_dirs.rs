@@ -84,13 +84,20 @@ pub(super) fn first_erasure(commands: &[Command], dirs: &[VisibleDataDir<'_>]) -
 
 /// Returns the erasure by a command that only runs until the script has created a marker, as in
 /// `if [ ! -e .done ]; then rm -r /data; touch .done; fi`.
-pub(super) fn one_time_erasure(commands: &[Command], dirs: &[VisibleDataDir<'_>]) -> Option<DataErasure> {
+pub(super) fn one_time_erasure(
+    sources: &Sources,
+    commands: &[Command],
+    dirs: &[VisibleDataDir<'_>],
+) -> Option<DataErasure> {
     let created: HashSet<&str> = created_files(commands).collect();
     let mut marker = None;
     for command in commands {
         if script::is_test_command(command) || !command.is_conditional {
-            marker = tested_file(command).filter(|file| created.contains(file) && *file != "meta.properties");
-        } else if let Some(marker) = marker
+            let file =
+                tested_file(command).filter(|file| created.contains(file) && *file != "meta.properties");
+            marker = file.map(|file| (command, file));
+        } else if let Some((test, marker)) = marker
+            && test.has_word("!") != runs_if_test_fails(sources, test, command)
             && script::branches_of(command).len() <= 1
             && let Some(erasure) = erasure_by(command, dirs)
         {
@@ -98,6 +105,13 @@ pub(super) fn one_time_erasure(commands: &[Command], dirs: &[VisibleDataDir<'_>]
         }
     }
     None
+}
+
+/// Returns `true` if `command` runs when `test` fails, as in `test || command` and `test && exit; command`.
+fn runs_if_test_fails(sources: &Sources, test: &Command, command: &Command) -> bool {
+    let between =
+        Span { start: test.span.end.min(command.span.start), end: command.span.start, ..command.span };
+    contains_any(&sources.text(between), &["||", "else", "exit"])
 }
 
 /// Returns the names of the files that the `commands` create with `touch` or a redirection.

@@ -193,6 +193,7 @@ impl RoutineCatalog {
 fn may_reach_cluster(sources: &Sources, routine: &Routine) -> bool {
     let is_test_name = |name: &str| RoutinePurpose::from_name(name) == Some(RoutinePurpose::Test);
     routine.purpose != RoutinePurpose::Test
+        || routine.is_declared_deployment
         || (!is_test_name(&routine.name)
             && !is_test_name(path::file_name(sources.name(routine.file)))
             && sources.text(routine.place).contains("--bootstrap-server"))

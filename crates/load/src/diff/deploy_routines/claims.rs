@@ -1,7 +1,7 @@
 //! Works out whose volume claims a `kubectl delete` removes.
 
 use super::context::DeployContext;
-use super::step::{LocatedEffect, StepEffect};
+use super::step::{ClaimRemoval, LocatedEffect, StepEffect};
 use crate::platform::kubernetes::commands::DeployToolCall;
 use crate::shared::prelude::*;
 use kraftlint_model::storage::disks::Disk;
@@ -17,7 +17,9 @@ pub(super) fn removal_effect(cx: &DeployContext<'_>, command: &Command) -> Optio
         return None;
     }
     let nodes = cx.nodes.near_file(command.span.file, |node| removes_claims(cx.model, &call, node));
-    (!nodes.is_empty()).then_some((StepEffect::RemoveClaims(nodes), place))
+    let written = |value: Slice<'_>| cx.reader.sources.text(value.span()).trim_matches('"').to_owned();
+    let scope = call.option_values(&["--context", "--namespace", "-n"]).map(written).collect();
+    (!nodes.is_empty()).then_some((StepEffect::RemoveClaims(ClaimRemoval { nodes, scope }), place))
 }
 
 fn removes_claims(model: &Model, call: &DeployToolCall<'_>, node: &Node) -> bool {

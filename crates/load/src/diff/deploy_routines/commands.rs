@@ -15,7 +15,7 @@ use crate::shared::compose::compose_calls::ComposeCallFinder;
 use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::{self, ResolvedCommand};
-use crate::shared::shell::routines::{RoutinePurpose, ShellSession};
+use crate::shared::shell::routines::ShellSession;
 use by_name::CommandRunner;
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::text::HOLE;
@@ -51,12 +51,6 @@ pub(super) fn read_steps(cx: &DeployContext<'_>, call: &RoutineCall) -> Vec<Depl
     }
     while let Some(call) = reader.pending_calls.next() {
         reader.add_implicit_call(call);
-    }
-    // The containers of a hosted runner end with its job.
-    if routine.purpose == RoutinePurpose::Test {
-        reader.steps.retain(|step| {
-            step.effect.is_remote_deletion() || matches!(*step.effect, StepEffect::CreateTopic(_))
-        });
     }
     reader.steps
 }

@@ -14,6 +14,8 @@ pub(super) struct DeployContext<'c> {
     pub(super) catalog: &'c RoutineCatalog,
     pub(super) nodes: NodeIndex<'c>,
     pub(super) calls_in_blocks: CallsInBlocks<'c>,
+    /// Whether a routine that started a node in the earlier revision is gone, so that a new one may be its successor.
+    pub(super) has_lost_routine: bool,
     pub(super) variable_resolver: VariableResolver<'c>,
     /// Limits the work of the whole search. If it runs out, the search has no result.
     pub(super) budget: &'c Budget,

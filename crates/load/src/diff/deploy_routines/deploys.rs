@@ -3,19 +3,20 @@
 use super::deployments;
 use super::node_steps::{NodeSteps, StartStep};
 use super::removals::{MatchedRemoval, RemovalFinder};
+use super::step::StepEffect;
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::{Routine, RoutinePurpose};
+use crate::shared::shell::routines::Routine;
 use kraftlint_model::scripts::deploy_routines::{DataRemoval, DeployRoutine, NodeStartCommand, RemovedData};
 
 /// The budget that comparing two commands costs.
 const COST_PER_COMPARISON: usize = 20;
 
-/// Returns `routine` as a deploy of the node, or `None` if it removes the node again or the budget runs out.
+/// Returns `routine` as a deploy of the node, or `None` for a teardown or a test, or if the budget runs out.
 ///
 /// A routine that deletes messages needs no start.
 pub(super) fn summarise_deploy(node_steps: &NodeSteps<'_>, routine: &Routine) -> Option<DeployRoutine> {
     let starts = node_steps.starts();
-    if !starts.is_empty() && starts.iter().all(|start| node_steps.is_torn_down_after(start)) {
+    if deployments::is_teardown_or_test(node_steps, routine, &starts) {
         return None;
     }
 
@@ -55,7 +56,7 @@ fn data_removals(
         if !cx.budget.spend_steps((starts.len() + removals.len()) * COST_PER_COMPARISON) {
             return None;
         }
-        let finder = RemovalFinder { node_steps, step, step_index, is_deployment };
+        let finder = RemovalFinder { node_steps, step, step_index, routine, is_deployment };
         let Some(MatchedRemoval { data, start_index }) = finder.find(starts, &data_dirs) else { continue };
 
         // Among the commands that may be meant for other containers, only `down -v` is reported.
@@ -71,7 +72,8 @@ fn data_removals(
             place: step.place,
             routine: cx.catalog.routine(step.routine)?.key(sources),
             reset_call: step.reset_call.map(|call| first_line(sources, call)),
-            is_guess: is_uncertain && routine.purpose != RoutinePurpose::Deploy,
+            is_guess: is_uncertain && !routine.is_declared_deployment,
+            follows_creation: matches!(&*step.effect, StepEffect::DeleteMessages(deletion) if finder.follows_creation(deletion, false)),
             data,
             branch: if is_in_branch { start_index } else { None },
         });

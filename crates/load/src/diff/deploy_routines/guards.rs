@@ -10,22 +10,10 @@ use crate::shared::shell::routines::name_has_any_word;
 const FAILED_CONTAINER_MARKERS: [&str; 7] =
     [" -qv", " -v", "dead", "exit", "paused", "restarting", "unhealthy"];
 
-/// The programs whose exit code reports the state of the files, the containers or the services.
-const QUERY_PROGRAMS: [&str; 11] = [
-    "cmp",
-    "curl",
-    "diff",
-    "docker",
-    "docker-compose",
-    "git",
-    "grep",
-    "kubectl",
-    "nc",
-    "podman",
-    "systemctl",
-];
+/// The words of the commands that compare files, or report the state of containers, services and topics.
+const QUERY_WORDS: [&str; 9] = ["cmp", "curl", "describe", "diff", "inspect", "list", "nc", "ps", "pull"];
 
-/// Returns `true` if `test` only depends on what a program finds, and on no option or variable.
+/// Returns `true` if `test` only depends on a change or on the state of the cluster, and on no option, variable or marker.
 pub(super) fn decides_by_itself(sources: &Sources, test: &Command) -> bool {
     let Some(last_word) = test.words.last() else { return false };
     let line = line_up_to(sources, last_word.span);
@@ -34,12 +22,8 @@ pub(super) fn decides_by_itself(sources: &Sources, test: &Command) -> bool {
         |rest: &str| rest.strip_prefix('(').is_some_and(|name| name.starts_with(char::is_lowercase));
     let has_variable = line.contains("{{") || !line.split('$').skip(1).all(is_command);
 
-    let runs_query =
-        QUERY_PROGRAMS.contains(&test.program()) || (script::is_test_command(test) && line.contains("$("));
-    // A directory without `meta.properties` has no data to lose.
-    runs_query
+    name_has_any_word(&line, &QUERY_WORDS)
         && !has_variable
-        && !line.contains("meta.properties")
         && matches!(test.input, None | Some(script::CommandInput::Pipe))
 }
 

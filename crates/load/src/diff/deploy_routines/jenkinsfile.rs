@@ -6,7 +6,9 @@
 use std::rc::Rc;
 
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::{Routine, RoutinePurpose, RoutineStep, ShellSession};
+use crate::shared::shell::routines::{
+    Routine, RoutinePurpose, RoutineStep, ShellSession, is_deployment_name,
+};
 use kraftlint_model::scripts::commands::CommandOrigin;
 use kraftlint_reading::text::HOLE;
 
@@ -220,7 +222,8 @@ impl<'t> Scanner<'t> {
             }
             "stage" => {
                 let purpose = RoutinePurpose::from_name(self.last_string);
-                block.is_test |= purpose == Some(RoutinePurpose::Test);
+                block.is_test |=
+                    purpose == Some(RoutinePurpose::Test) && !is_deployment_name(self.last_string);
                 self.has_deploy_stage |= purpose == Some(RoutinePurpose::Deploy);
             }
             // `withEnv(['COMPOSE_PROJECT_NAME=ci'])` may select other containers, so such a block counts as a condition.

@@ -41,7 +41,6 @@ mod variables;
 
 use crate::shared::prelude::*;
 use crate::shared::shell::resolved::variables::VariableResolver;
-use crate::shared::shell::routines::RoutinePurpose;
 use blocks::CallsInBlocks;
 use catalog::RoutineCatalog;
 use context::DeployContext;
@@ -78,6 +77,7 @@ pub(crate) fn add(
             catalog: &catalog,
             nodes,
             calls_in_blocks,
+            has_lost_routine: deployments::has_lost_routine(reader, model),
             variable_resolver,
             budget: &budget,
         })
@@ -98,8 +98,8 @@ fn find_deploys(cx: &DeployContext<'_>) -> Vec<(NodeRef, DeployRoutine)> {
     let mut sequences = StepSequences::new(cx);
     let mut deploys = Vec::new();
     for (routine_ref, routine) in cx.catalog.routines() {
-        // Whoever runs a reset wants the data gone. Its commands still count for a deploy that calls it.
-        if routine.purpose == RoutinePurpose::Reset {
+        // The commands of a reset still count for a deploy that calls it.
+        if routine.is_reset() {
             continue;
         }
 

@@ -25,7 +25,7 @@ pub(super) fn read(reader: &Reader<'_>, model: &Model, file: FileId) -> Option<R
     let host_folder = |options: NodeId| tree.str(node_at_path(tree, options, &["project_src"])?);
     // A playbook that copies the files, and runs only one project, may give its folder any name.
     let runs_own_copy = distinct(modules.iter().map(|(_, options)| host_folder(*options))).len() == 1
-        && reader.mentions(file, &["compose.y", "git:", "synchronize:"]);
+        && reader.mentions(file, &["compose.y", "synchronize:"]);
 
     let mut shells = Vec::new();
     for (key, options) in modules {

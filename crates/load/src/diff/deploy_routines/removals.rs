@@ -4,9 +4,10 @@
 //! the folders of the host alone.
 
 use super::node_steps::{NodeSteps, StartStep};
-use super::step::{DeployStep, MessageDeletion, StepEffect, UnusedVolumes};
+use super::step::{ClaimRemoval, DeployStep, MessageDeletion, StepEffect, UnusedVolumes};
 use super::topics;
 use crate::shared::prelude::*;
+use crate::shared::shell::routines::Routine;
 use kraftlint_model::scripts::deploy_routines::RemovedData;
 use kraftlint_model::storage::disks::{DataDir, Disk};
 use kraftlint_reading::text::HOLE;
@@ -24,6 +25,7 @@ pub(super) struct RemovalFinder<'s> {
     pub(super) step: &'s DeployStep,
     /// The index of `step` in [`NodeSteps::steps`].
     pub(super) step_index: usize,
+    pub(super) routine: &'s Routine,
     /// Whether the routine is a [deployment](super::deployments::is_deployment).
     pub(super) is_deployment: bool,
 }
@@ -34,6 +36,10 @@ impl RemovalFinder<'_> {
         if let StepEffect::DeleteMessages(deletion) = &*self.step.effect {
             return self.find_message_removal(deletion, starts);
         }
+        if let StepEffect::RemoveClaims(removal) = &*self.step.effect {
+            let start_index = starts.iter().position(|start| self.removes_claims_of(removal, start))?;
+            return Some(MatchedRemoval { data: RemovedData::Claims, start_index: Some(start_index) });
+        }
 
         // The starts that certainly apply to the node are tried first.
         let (uncertain_starts, certain_starts): (Vec<_>, Vec<_>) = starts
@@ -43,10 +49,6 @@ impl RemovalFinder<'_> {
             .partition(|(_, start)| self.node_steps.may_target_other_nodes(start.step));
 
         for (start_index, start) in certain_starts.into_iter().chain(uncertain_starts) {
-            if matches!(&*self.step.effect, StepEffect::RemoveClaims(nodes) if self.node_steps.node_is_among(nodes))
-            {
-                return Some(MatchedRemoval { data: RemovedData::Claims, start_index: Some(start_index) });
-            }
             for dir in data_dirs.iter().filter(|dir| dir.is_persistent()) {
                 if let Some(data) = self.removed_data(dir, start) {
                     return Some(MatchedRemoval { data, start_index: Some(start_index) });
@@ -71,6 +73,23 @@ impl RemovalFinder<'_> {
         is_part_of_deploy || self.node_steps.cx.calls_in_blocks.are_in_same_block(self.step, start.step)
     }
 
+    /// Returns `true` if the step deletes the claims of the pods that `start` starts, in the same context and namespace.
+    ///
+    /// A claim that is deleted afterwards goes with its pod. But that is also how a script without a name ends its test.
+    fn removes_claims_of(&self, removal: &ClaimRemoval, start: &StartStep<'_>) -> bool {
+        let start_command = self.node_steps.cx.reader.sources.text(start.step.place);
+        let namespace = self.deployment().and_then(|deployment| deployment.namespace.as_ref());
+        let follows_start = self.routine.is_declared_deployment
+            && self.step.branches == start.step.branches
+            && !self.step.is_deletion_expected;
+        self.node_steps.node_is_among(&removal.nodes)
+            && removal
+                .scope
+                .iter()
+                .all(|value| start_command.contains(value.as_str()) || namespace == Some(value))
+            && (self.runs_before(start) || follows_start)
+    }
+
     /// Returns the removal of the messages that the step deletes, with or without one of the `starts`.
     fn find_message_removal(
         &self,
@@ -86,7 +105,7 @@ impl RemovalFinder<'_> {
 
         if !self.node_steps.node_is_among(&deletion.nodes)
             || self.step.is_deletion_expected
-            || self.is_scratch_topic(deletion)
+            || self.follows_creation(deletion, true)
         {
             return None;
         }
@@ -102,9 +121,10 @@ impl RemovalFinder<'_> {
             && self.node_steps.is_same_project(self.step, start)
     }
 
-    fn is_scratch_topic(&self, deletion: &MessageDeletion) -> bool {
+    /// See [`topics::follows_creation`].
+    pub(super) fn follows_creation(&self, deletion: &MessageDeletion, needs_producer: bool) -> bool {
         let steps = self.node_steps.steps.iter().take_while(|_| self.node_steps.cx.budget.spend_steps(1));
-        topics::is_scratch_topic(deletion, steps.map(|step| &*step.effect))
+        topics::follows_creation(deletion, needs_producer, steps.map(|step| &*step.effect))
     }
 
     /// Returns what the step deletes of a data directory that the node would otherwise have at `start`.

@@ -8,10 +8,13 @@ use super::job_order;
 use super::step::{CallKind, DeployStep, RoutineCall, RoutineRef, StepEffect};
 use crate::shared::files::ansible_delivery::digest;
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::RoutinePurpose;
+use crate::shared::shell::routines::{Routine, RoutinePurpose};
 
 /// How often one sequence follows the calls of the same routine. This limit also ends a recursion.
 const MAX_CALLS_PER_ROUTINE: usize = 16;
+
+/// The tools that give a job a Kubernetes cluster of its own.
+const LOCAL_KUBERNETES: [&str; 4] = ["k3d", "kind create", "kind-action", "minikube"];
 
 /// The budget that copying a step costs, not counting the branches and hosts that it inherits.
 const COST_PER_STEP: usize = 10;
@@ -49,17 +52,41 @@ impl<'s> StepSequences<'s> {
             if has_start(&own_steps) { self.steps_of_earlier_jobs(routine_ref) } else { Vec::new() };
         sequence.extend(own_steps);
 
-        // A hosted runner has no lasting data. A job there that is named like a deploy is still checked for `down -v`, and for its
-        // commands on other machines.
-        let routine = self.cx.catalog.routine(routine_ref);
-        if routine.is_some_and(|job| job_order::is_on_hosted_runner(self.cx.reader, job)) {
-            for step in
-                sequence.iter_mut().filter(|step| step.hosts.is_empty() && !step.effect.is_remote_deletion())
-            {
-                step.is_deletion_expected |= !matches!(*step.effect, StepEffect::RemoveProjectVolumes(_));
-            }
+        if let Some(job) = self.cx.catalog.routine(routine_ref)
+            && job_order::is_on_hosted_runner(self.cx.reader, job)
+        {
+            self.excuse_local_steps(job, &mut sequence);
         }
         sequence
+    }
+
+    /// Leaves out or excuses the `steps` of a `job` that stay on its hosted runner, which has no lasting data.
+    ///
+    /// A job that is named `deploy` is still checked for `down -v`.
+    fn excuse_local_steps(&self, job: &Routine, steps: &mut Vec<DeployStep>) {
+        let reaches_pods =
+            job.is_declared_deployment && !self.cx.reader.mentions(job.file, &LOCAL_KUBERNETES);
+        let has_pod = |nodes: &[NodeRef]| {
+            reaches_pods
+                && nodes
+                    .iter()
+                    .filter_map(|node| self.cx.model.node(*node))
+                    .any(|node| self.cx.model.is_pod(node))
+        };
+        let leaves_runner = |step: &DeployStep| match &*step.effect {
+            StepEffect::DeleteMessages(deletion) if deletion.is_remote => true,
+            StepEffect::RemoveClaims(_) => reaches_pods,
+            StepEffect::CreateTopic { .. } => true,
+            _ => !step.hosts.is_empty() || has_pod(step.deployed_nodes()),
+        };
+
+        if job.purpose != RoutinePurpose::Deploy {
+            steps.retain(leaves_runner);
+            return;
+        }
+        for step in steps.iter_mut().filter(|step| !leaves_runner(step)) {
+            step.is_deletion_expected |= !matches!(*step.effect, StepEffect::RemoveProjectVolumes(_));
+        }
     }
 
     /// Returns the steps of the jobs that run before `job`, without the deletions of those that start a node and are no resets.
@@ -116,7 +143,7 @@ impl<'s> StepSequences<'s> {
     }
 
     fn is_reset(&self, routine: RoutineRef) -> bool {
-        self.cx.catalog.routine(routine).is_some_and(|routine| routine.purpose == RoutinePurpose::Reset)
+        self.cx.catalog.routine(routine).is_some_and(Routine::is_reset)
     }
 
     /// Returns a frame with a new id for `call`. The routine's steps are read once for each [`CallKey`].

@@ -5,7 +5,7 @@ use super::nodes::AffectedNodes;
 use super::step::{LocatedEffect, StepEffect};
 use super::topics;
 use crate::shared::prelude::*;
-use crate::shared::shell::routines::RoutinePurpose;
+use crate::shared::shell::routines::{RoutinePurpose, is_deployment_name};
 use kraftlint_model::ResolvedHost;
 use kraftlint_model::scripts::deploy_routines::{DataRemoval, DeployRoutine};
 
@@ -19,7 +19,8 @@ pub(super) fn deploys_that_delete_messages(
     let mut deploys = Vec::new();
     for (process_ref, process) in model.processes() {
         let workload = process.workload();
-        let is_test = RoutinePurpose::from_name(workload.name.as_str()) == Some(RoutinePurpose::Test);
+        let is_test = RoutinePurpose::from_name(workload.name.as_str()) == Some(RoutinePurpose::Test)
+            && !is_deployment_name(workload.name.as_str());
         let is_requested_reset = workload.profiles.iter().any(|profile| {
             is_test_or_reset_name(profile.as_str()) || is_test_or_reset_name(workload.name.as_str())
         });
@@ -44,7 +45,7 @@ pub(super) fn deploys_that_delete_messages(
     deploys
 }
 
-/// Groups the deletions among a container's `effects` by node. Topics that the container has created itself are left out.
+/// Groups the deletions among a container's `effects` by node. Topics that it has produced to are left out.
 fn removals_by_node(
     sources: &Sources,
     process: &Process,
@@ -53,9 +54,10 @@ fn removals_by_node(
     let mut removals: HashMap<NodeRef, Vec<DataRemoval>> = HashMap::default();
     for (effect, place) in effects {
         let StepEffect::DeleteMessages(deletion) = effect else { continue };
-        if deletion.nodes.is_empty()
-            || topics::is_scratch_topic(deletion, effects.iter().map(|(effect, _)| effect))
-        {
+        let follows_creation = |needs_producer| {
+            topics::follows_creation(deletion, needs_producer, effects.iter().map(|(effect, _)| effect))
+        };
+        if deletion.nodes.is_empty() || follows_creation(true) {
             continue;
         }
 
@@ -65,6 +67,7 @@ fn removals_by_node(
                 routine: routine_key(sources, process),
                 reset_call: None,
                 is_guess: false,
+                follows_creation: follows_creation(false),
                 data: deletion.data.clone(),
                 branch: None,
             });

@@ -86,9 +86,12 @@ pub(super) enum StepEffect {
     RemoveVolume(String),
     RemoveUnusedVolumes(UnusedVolumes),
     RemoveFolder(RemovedFolder),
-    /// Deletes the volume claims of the nodes.
-    RemoveClaims(AffectedNodes),
-    CreateTopic(PartlyKnown),
+    RemoveClaims(ClaimRemoval),
+    /// `kafka-topics --create`, or a producer, whose first message creates a missing topic.
+    CreateTopic {
+        name: PartlyKnown,
+        is_by_producer: bool,
+    },
     DeleteMessages(MessageDeletion),
     /// A sign that the cluster is thrown away in the end, such as a trap with `down`.
     TearDownLater,
@@ -99,11 +102,6 @@ impl StepEffect {
     /// Returns a start of `nodes` that involves no Compose project and no working directory.
     pub(super) fn start(nodes: AffectedNodes) -> StepEffect {
         StepEffect::Start(StartEffect { nodes, is_compose: false, project: None, directory: None })
-    }
-
-    /// Returns `true` for an effect on another machine, which outlasts the hosted runner of a job.
-    pub(super) fn is_remote_deletion(&self) -> bool {
-        matches!(self, StepEffect::DeleteMessages(deletion) if deletion.is_remote)
     }
 
     pub(super) fn deletes_data(&self) -> bool {
@@ -117,6 +115,13 @@ impl StepEffect {
                 | StepEffect::DeleteMessages(_)
         )
     }
+}
+
+/// A `kubectl delete` of volume claims.
+pub(super) struct ClaimRemoval {
+    pub(super) nodes: AffectedNodes,
+    /// The values of `--context` and `--namespace`, as they are written.
+    pub(super) scope: Vec<String>,
 }
 
 /// A call of one of Kafka's tools that deletes messages, or may make Kafka delete them.

@@ -10,8 +10,6 @@ use kraftlint_reading::text::{HOLE, Holes as _, matches_with_holes};
 use script::DeletingCall;
 
 /// Returns the effects of a command that creates a topic or deletes messages. `nodes_at` finds the nodes at its bootstrap servers.
-///
-/// The first message of a producer creates a missing topic, too.
 pub(super) fn effects(
     sources: &Sources,
     command: &Command,
@@ -19,7 +17,10 @@ pub(super) fn effects(
 ) -> Vec<LocatedEffect> {
     let created = script::create_topic(command).and_then(|created| created.name);
     if let Some(name) = created.as_ref().map(Text::slice).or_else(|| script::produced_topic(command)) {
-        return vec![(StepEffect::CreateTopic(partly_known(sources, name)), command.span)];
+        return vec![(
+            StepEffect::CreateTopic { name: partly_known(sources, name), is_by_producer: created.is_none() },
+            command.span,
+        )];
     }
 
     let Some(servers) = command.value("--bootstrap-server") else { return Vec::new() };
@@ -48,15 +49,21 @@ pub(super) fn effects(
 /// Returns `true` if `deletion` is about a topic that the `effects` create and then delete, as a smoke test does.
 ///
 /// An additional deletion before the creation is allowed, because a test may clean up after its previous run.
-pub(super) fn is_scratch_topic<'e>(
+/// With `needs_producer`, they must produce to the topic.
+pub(super) fn follows_creation<'e>(
     deletion: &MessageDeletion,
+    needs_producer: bool,
     effects: impl Iterator<Item = &'e StepEffect>,
 ) -> bool {
     let Some(name) = &deletion.topic else { return false };
     let mut is_created = false;
     for effect in effects {
         match effect {
-            StepEffect::CreateTopic(created) => is_created |= deletion_targets_topic(name, created),
+            StepEffect::CreateTopic { name: created, is_by_producer }
+                if *is_by_producer || !needs_producer =>
+            {
+                is_created |= deletion_targets_topic(name, created);
+            }
             StepEffect::DeleteMessages(other) if is_created && other.topic == deletion.topic => return true,
             _ => {}
         }

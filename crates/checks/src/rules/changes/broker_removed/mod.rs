@@ -26,6 +26,8 @@ struct Removal<'m> {
 struct BrokerChanges<'m> {
     /// The nodes that stay but stop being brokers, as they are in the earlier revision.
     losing_role: Vec<&'m Node>,
+    /// Those nodes and the deleted brokers.
+    leaving: Vec<&'m Node>,
     has_new_broker: bool,
 }
 
@@ -33,7 +35,9 @@ impl<'m> BrokerChanges<'m> {
     fn new(cx: &OneChange<'m>) -> BrokerChanges<'m> {
         let loses_role = |pair: &NodePair<'_>| pair.old.serves_clients() && !pair.new.serves_clients();
         let mut added_nodes = cx.nodes.iter().filter(|node| node.before.is_none());
+        let leaving = cx.nodes.iter().filter(|node| !node.after.is_some_and(Node::serves_clients));
         BrokerChanges {
+            leaving: leaving.filter_map(|node| node.before).filter(|old| old.serves_clients()).collect(),
             losing_role: cx.pairs().filter(loses_role).map(|pair| pair.old).collect(),
             has_new_broker: added_nodes.any(|node| node.after.is_some_and(Node::serves_clients)),
         }
@@ -199,9 +203,11 @@ fn with_help(
 ) -> Finding {
     let Removal { finding, brokers } = removal;
     let loses_role = changes.losing_role.contains(&old);
-    // Applying the change takes the role from all these nodes at once, so the reassignment must exclude them all.
-    let plan =
-        format!("without {}", describe_brokers(if loses_role { &changes.losing_role } else { &brokers }));
+    // The reassignment must not move a partition to another broker that leaves.
+    let plan = format!(
+        "without {}",
+        describe_brokers(if brokers.is_empty() && !loses_role { &brokers } else { &changes.leaving })
+    );
 
     let mut steps = Vec::new();
     if !survivor.serves_clients() {

@@ -144,7 +144,7 @@ fn covers(candidate: &DataRemoval, removal: &DataRemoval) -> bool {
     }
 }
 
-/// Returns the finding for a command that deletes data of a node, or `None` for a retention that keeps as much as before.
+/// Returns the finding for a command that deletes data of a node, or `None` if it turns out to keep everything.
 fn removal_finding(cx: &OneChange<'_>, pair: NodePair<'_>, removal: &DataRemoval) -> Option<Finding> {
     let (message, label, help) = match &removal.data {
         RemovedData::ProjectVolumes => (
@@ -184,6 +184,7 @@ fn removal_finding(cx: &OneChange<'_>, pair: NodePair<'_>, removal: &DataRemoval
             "deletes them each time",
             KEEP_CLAIMS.to_owned(),
         ),
+        RemovedData::Topic(name) if removal.follows_creation && !existed_before(cx, name) => return None,
         RemovedData::Topic(name) => (
             format!("this change deletes {}", noun_phrase("topic", name)),
             "deletes it each time",
@@ -208,6 +209,11 @@ fn removal_finding(cx: &OneChange<'_>, pair: NodePair<'_>, removal: &DataRemoval
         RemovedData::Topic(name) if !name.has_hole() => finding.topic(&Text::decoded(name, removal.place)),
         _ => finding,
     })
+}
+
+/// Returns `true` if the earlier files create the topic `name`.
+fn existed_before(cx: &OneChange<'_>, name: &str) -> bool {
+    !name.has_hole() && cx.before.model.topics.iter().any(|topic| topic.name.as_str() == name)
 }
 
 /// Returns a phrase such as `the topic orders`, or `a topic` if a part of the name is unknown.

@@ -28,7 +28,8 @@ pub(super) fn finding(
 
     let new = setting.value.clone().or_else(|| broker_value(pair.new, limit))?;
     let mut old_values = earlier_values(cx, pair.old, command, setting);
-    if old_values.is_empty() {
+    let is_default = old_values.is_empty();
+    if is_default {
         old_values.extend(broker_value(pair.old, limit));
     }
     let losses: Option<Vec<_>> = old_values.iter().map(|old| describe_loss(limit, old, &new)).collect();
@@ -47,7 +48,8 @@ pub(super) fn finding(
         "Soon after this command runs, Kafka deletes {lost}, permanently. Keep the old value until no consumer needs \
          these messages."
     );
-    let finding = Finding::new(Code::KL962, command.place, message).label(format!("was {was}")).help(help);
+    let label = if is_default { format!("the brokers' value is {was}") } else { format!("was {was}") };
+    let finding = Finding::new(Code::KL962, command.place, message).label(label).help(help);
     Some(finding.related(pair.new.anchor, "this node loses data").node(pair.new))
 }
 
@@ -75,16 +77,17 @@ fn earlier_values(
     command: &DataRemoval,
     setting: &RetentionSetting,
 ) -> Vec<String> {
-    let mut values = Vec::new();
+    let (mut own, mut others) =
+        (Vec::new(), values_of(&topics_named(&cx.before.model, setting), &setting.key));
     for removal in old.deploy_effects.deploys.iter().flat_map(|deploy| &deploy.removals) {
         if let RemovedData::Retention(earlier) = &removal.data
-            && (&removal.routine, &earlier.topic, &earlier.key)
-                == (&command.routine, &setting.topic, &setting.key)
+            && (&earlier.topic, &earlier.key) == (&setting.topic, &setting.key)
         {
+            let values = if removal.routine == command.routine { &mut own } else { &mut others };
             values.extend(earlier.value.clone());
         }
     }
-    if values.is_empty() { values_of(&topics_named(&cx.before.model, setting), &setting.key) } else { values }
+    if own.is_empty() { others } else { own }
 }
 
 /// Returns the commands and resources that create or alter the topic of `setting`.

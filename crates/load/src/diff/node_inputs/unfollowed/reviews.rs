@@ -6,8 +6,9 @@ use crate::shared::files::ansible_delivery::digest;
 use kraftlint_model::diff::unfollowed_lines::ReviewComment;
 use kraftlint_reading::source::DIRECTIVE_PREFIX;
 
-/// The code and the name of the rule that a review comment ignores.
-const RULE_NAMES: [&str; 2] = ["KL903", "partly-seen"];
+/// The codes and names of the rules that a review comment ignores. Whoever accepts that a command deletes data has reviewed it.
+const RULE_NAMES: [&str; 6] =
+    ["KL903", "partly-seen", "KL962", "retention-lowered", "KL974", "restart-erases-data"];
 
 const COMMENT_MARKERS: [&str; 5] = ["#", "//", "--", "REM", "::"];
 
@@ -39,7 +40,7 @@ pub(super) fn find(text: &str) -> Vec<ReviewComment> {
     reviews
 }
 
-/// Returns the text after `kraftlint:`, if `line` has a comment that ignores the rule and gives a reason.
+/// Returns the text after `kraftlint:`, if `line` has a comment that ignores one of the rules and gives a reason.
 fn parse_review(line: &str) -> Option<&str> {
     let (before, comment) = line.split_once(DIRECTIVE_PREFIX)?;
     let (rules, reason) = comment.trim_start().strip_prefix("ignore[")?.split_once(']')?;

@@ -219,10 +219,8 @@ fn compared_line_count(statement: &Statement<'_>, reason: LineRelevance) -> usiz
 
 /// Returns `true` if `text`, from a file of Terraform, has a key such as `"retention.ms"` or `retention_ms`.
 fn sets_retention_in_terraform(file: &str, text: &str) -> bool {
-    matches!(by_name::extension(file), "tf" | "tfvars")
-        && script::RETENTION_KEYS
-            .iter()
-            .any(|key| text.contains(key) || text.contains(&key.replace('.', "_")))
+    let is_key = |word: &str| script::RETENTION_KEYS.iter().any(|key| word.replace('_', ".").ends_with(key));
+    matches!(by_name::extension(file), "tf" | "tfvars") && statements::split_words(text).any(is_key)
 }
 
 fn may_define_tasks(file: &str) -> bool {

@@ -83,8 +83,7 @@ struct StepFinder<'t> {
 }
 
 impl StepFinder<'_> {
-    /// Builds the routine for the entry `key: job`. Unless its name or its environment says otherwise, it is a test if its
-    /// containers end with the job.
+    /// Builds the routine for the entry `key: job`. Unless its name says otherwise, it is a test if its containers end with the job.
     fn job_routine(
         &mut self,
         sources: &Sources,
@@ -106,9 +105,7 @@ impl StepFinder<'_> {
         let place = tree.span(key).cover(tree.span(job));
         let mut routine =
             Routine { place, shells, ..Routine::new(sources, tree.file(), name, default_purpose) };
-        if has_lasting_environment(tree, job) {
-            routine.purpose = RoutinePurpose::Deploy;
-        }
+        routine.is_declared_deployment |= has_lasting_environment(tree, job);
         routine
     }
 

@@ -9,7 +9,7 @@ mod session;
 pub(crate) use from_makefile::from_make_targets;
 pub(crate) use from_script::{from_shell_script, from_systemd_unit};
 pub(crate) use from_yaml::{from_yaml_documents, has_disposable_docker};
-pub(crate) use routine::{Routine, RoutinePurpose, name_has_any_word, split_camel_case};
+pub(crate) use routine::{Routine, RoutinePurpose, is_deployment_name, name_has_any_word, split_camel_case};
 pub(crate) use session::{RoutineStep, ShellSession};
 
 /// The environment variable that sets the name of a Compose project.

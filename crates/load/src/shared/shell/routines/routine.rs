@@ -8,7 +8,7 @@ use kraftlint_reading::source::{FileId, Sources, Span, path};
 /// The words that make a routine a deployment if they are in its own name, whatever else that name says.
 const DEPLOYMENT_WORDS: [&str; 5] = ["deploy", "release", "rollout", "update", "upgrade"];
 
-/// The words that suggest each purpose, also in the name of a routine's file. The first entry that matches applies.
+/// The words in a name that suggest each purpose. The first entry that matches applies.
 const PURPOSE_WORDS: [(RoutinePurpose, &[&str]); 3] = [
     (
         RoutinePurpose::Reset,
@@ -34,6 +34,8 @@ pub(crate) struct Routine {
     /// The name of the target or job. It is empty if the routine is the whole file.
     pub(crate) name: String,
     pub(crate) purpose: RoutinePurpose,
+    /// Whether its name or its `environment` makes the routine a deployment, which must keep the data whatever its purpose.
+    pub(crate) is_declared_deployment: bool,
     /// The targets that make runs first.
     pub(crate) prerequisites: Vec<String>,
     pub(crate) shells: Vec<ShellSession>,
@@ -50,10 +52,24 @@ impl Routine {
         default_purpose: RoutinePurpose,
     ) -> Routine {
         let file_name = path::file_name(sources.name(file));
-        let own_purpose = RoutinePurpose::from_name(if name.is_empty() { file_name } else { name });
-        let purpose = own_purpose.or(RoutinePurpose::suggested_by(file_name)).unwrap_or(default_purpose);
-        let place = Span::new(file, 0..sources.file(file).bytes().len());
-        Routine { file, place, name: name.to_owned(), purpose, prerequisites: Vec::new(), shells: Vec::new() }
+        let purpose = RoutinePurpose::from_name(name)
+            .or(RoutinePurpose::from_name(file_name))
+            .unwrap_or(default_purpose);
+        Routine {
+            file,
+            place: Span::new(file, 0..sources.file(file).bytes().len()),
+            name: name.to_owned(),
+            purpose,
+            is_declared_deployment: purpose == RoutinePurpose::Deploy
+                || is_deployment_name(if name.is_empty() { file_name } else { name }),
+            prerequisites: Vec::new(),
+            shells: Vec::new(),
+        }
+    }
+
+    /// Returns `true` if whoever runs the routine wants the data gone.
+    pub(crate) fn is_reset(&self) -> bool {
+        self.purpose == RoutinePurpose::Reset && !self.is_declared_deployment
     }
 
     pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
@@ -102,18 +118,16 @@ pub(crate) enum RoutinePurpose {
 }
 
 impl RoutinePurpose {
-    /// Returns the purpose of a routine with this name, such as `Test` for `run-e2e.sh` and `Deploy` for `test-and-release`.
+    /// Returns the purpose that a word in `name` suggests, such as `Test` for `run-e2e.sh`.
     pub(crate) fn from_name(name: &str) -> Option<RoutinePurpose> {
-        if name_has_any_word(&split_camel_case(name), &DEPLOYMENT_WORDS) {
-            return Some(RoutinePurpose::Deploy);
-        }
-        RoutinePurpose::suggested_by(name)
-    }
-
-    fn suggested_by(name: &str) -> Option<RoutinePurpose> {
         let (purpose, _) = PURPOSE_WORDS.iter().find(|(_, words)| name_has_any_word(name, words))?;
         Some(*purpose)
     }
+}
+
+/// Returns `true` for a name such as `test-and-release` or `upgradeShop.sh`.
+pub(crate) fn is_deployment_name(name: &str) -> bool {
+    name_has_any_word(&split_camel_case(name), &DEPLOYMENT_WORDS)
 }
 
 /// Returns `true` if one of the alphanumeric runs in `name`, converted to lower case, is among `words`.
