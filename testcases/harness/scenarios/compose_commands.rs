@@ -69,7 +69,8 @@ const EDITS: &[(&str, &str, &str)] = &[
     ("up.sh", "<|DC down -v web>\nDC up -d", ""),
     ("up.sh", "DC down -v\nDC up <|-d>", ""),
     ("try.sh", "DC down <|-v>\nDC up -d\n./check\nDC down", ""),
-    ("Makefile", "up:\n\tDC up -d\n<|again:\n\tDC down -v\n\tDC up -d>", "KL974"),
+    ("Makefile", "up:\n\tDC up -d\n<|update:\n\tDC down -v\n\tDC up -d>", "KL974"),
+    ("Makefile", "up:\n\tDC up -d\n<|again:\n\tDC down -v\n\tDC up -d>", ""),
     ("Makefile", "stop:\n\tDC down <|-v>\nup:\n\tDC up -d", ""),
 ];
 
