@@ -121,6 +121,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("trial_overlays::one for another machine is deleted", deleted_on_machine),
         trial("trial_overlays::COMPOSE_FILE gains an overlay for production", dotenv_gains_production),
         trial("trial_overlays::the first overlay for production", first_production_overlay),
+        trial("trial_overlays::another host may run the base alone", base_alone_elsewhere),
         trial("trial_overlays::one becomes the override file", becomes_override),
         trial("trial_overlays::a finding of the assumed base names [[project]]", names_project),
         trial("trial_overlays::an exact name selects its node", exact_names),
@@ -458,6 +459,43 @@ fn first_production_overlay(c: &mut Complaints) {
         let before = [&dev, commands].concat();
         expect_plan(&before, &with(prod.0, prod.1, &before), Some("KL952"), c);
     }
+}
+
+fn base_alone_elsewhere(c: &mut Complaints) {
+    let signs = [
+        ("ship.sh", "DC -f compose.yml -f compose.dev.yml build\nscp compose.yml mill:/srv/wood/"),
+        ("site.yml", "- hosts: mill\n  tasks:\n  - copy: {src: compose.yml, dest: /srv/wood/}"),
+        ("site.yml", "- hosts: mill\n  tasks:\n  - docker_compose_v2: {project_src: /srv/wood}"),
+        ("fabfile.py", "def ship(host):\n    host.run('DC up -d')"),
+        ("README.md", "Copy `compose.yml` to the server."),
+    ];
+    let near_misses = [
+        ("ship.sh", "ssh mill DC -f compose.yml -f compose.dev.yml up -d"),
+        ("ship.sh", "# Uses compose.yml.\nscp compose.yml \\\n  compose.dev.yml mill:\nssh mill DC logs"),
+        ("site.yml", "- hosts: mill\n  tasks:\n  - copy: {src: other-compose.yml, dest: /srv/}"),
+    ];
+    let (with_shop, moved) = (format!("{BASE}{SHOP}"), moved(BASE));
+    let expect_with_dotenv = |file, rule: Option<&str>, c: &mut Complaints| {
+        let others = [("compose.dev.yml", HIDING), DOTENV, file];
+        let is_checked = serious(&with("compose.yml", &with_shop, &others)).contains("KL401");
+        c.equal(file.1, &rule.is_some(), &is_checked);
+        expect_plan(&with("compose.yml", BASE, &others), &with("compose.yml", &moved, &others), rule, c);
+    };
+    expect_with_dotenv(("ship.sh", "ssh mill 'cd /srv/wood && DC up -d'"), Some("KL952"), c);
+    expect_with_dotenv((".gitignore", ".env"), Some("KL952"), c);
+    expect_with_dotenv((".gitignore", ".env.local"), None, c);
+
+    for (files, rule) in [(&signs[..], Some("KL952")), (&near_misses, None)] {
+        for &file in files {
+            expect_with_dotenv(file, rule, c);
+            let before = [("compose.yml", BASE), ("compose.dev.yml", HEAP), DEV_COMMAND, file];
+            expect_plan(&before, &with("compose.prod.yml", OWN_VOLUME, &before), rule, c);
+        }
+    }
+
+    // Adding or removing a sign changes no cluster.
+    let files = [("compose.yml", BASE), ("compose.dev.yml", HIDING), DOTENV];
+    expect_both_ways(&files, &with("README.md", "See `compose.yml`.", &files), None, c);
 }
 
 fn becomes_override(c: &mut Complaints) {

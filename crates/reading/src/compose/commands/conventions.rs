@@ -170,7 +170,7 @@ fn name_assigned_at(bytes: &[u8], equals_sign: usize) -> Option<&str> {
 }
 
 /// Returns `true` for the names of files that usually show how to start Compose: scripts, guides and sample env files.
-fn may_hold_commands(file_name: &str) -> bool {
+pub(super) fn may_hold_commands(file_name: &str) -> bool {
     let file_name = file_name.to_ascii_lowercase();
     let is_guide = file_name.starts_with("readme") || file_name.ends_with(".md");
     is_non_default_env_file(&file_name) || is_guide || by_name::has_commands(&file_name)

@@ -2,10 +2,12 @@
 
 mod command;
 mod conventions;
+mod lone_files;
 mod placeholders;
 mod text_search;
 
 pub use command::{ComposeCommand, PlainAssignment};
 pub(super) use conventions::{StartConventions, find_start_conventions};
+pub(super) use lone_files::LoneFiles;
 pub(super) use placeholders::replace_placeholders_with_holes;
 pub use text_search::sets_project_directory;

@@ -21,17 +21,19 @@ const REMOTE_MARKERS: [&str; 7] =
 
 /// Returns the Compose commands in `text`, which is the content of `file`.
 pub(super) fn find_commands(file: &str, text: &str) -> Vec<ComposeCommand> {
-    // A line is continued with a backslash in a POSIX shell, and with a backtick in PowerShell.
-    let text = text.replace('\r', "").replace("\\\n", " ").replace(" `\n", " ");
-
     let mut scanner = CommandScanner { file, ..CommandScanner::default() };
-    for line in text.lines() {
+    for line in join_continued_lines(text).lines() {
         scanner.track_code_fence(line);
         if contains_any(line, &LINE_KEYWORDS) {
             scanner.scan_line(line);
         }
     }
     scanner.commands
+}
+
+/// Joins the lines that are continued with a backslash, as in a POSIX shell, or with a backtick, as in PowerShell.
+pub(super) fn join_continued_lines(text: &str) -> String {
+    text.replace('\r', "").replace("\\\n", " ").replace(" `\n", " ")
 }
 
 /// Returns `true` if a Compose command in a script or guide has `--project-directory`.
@@ -150,7 +152,7 @@ fn split_words(line: &str) -> Vec<&str> {
         .collect()
 }
 
-fn runs_on_remote_machine(line: &str) -> bool {
+pub(super) fn runs_on_remote_machine(line: &str) -> bool {
     // `DOCKER_HOST=unix:///run/docker.sock` is a local socket.
     contains_any(line, &REMOTE_MARKERS) && !line.contains("unix://")
 }

@@ -3,14 +3,16 @@
 //! A *start* is one way to run a project: the files, env files and variables of a `docker compose up`.
 //! A *stack* is a project of files that complete each other, and a *family* is a set of stacks that commands or overlays connect.
 
+use std::cell::LazyCell;
+
 use super::families::{self, FileFamily};
-use super::merge::MergedStarts;
+use super::merge::{self, MergedStarts};
 use super::outline::{unset_variable_name, unset_variables};
 use super::single_file::{self, SingleFiles, has_trial_overlay};
 use super::{ComposeStart, ComposeStarts, StartEvidence, StartKnowledge, conventions, proof, search, swarm};
 use crate::budget::{Budget, BudgetLimit, over_limit_gap};
 use crate::by_name;
-use crate::compose::commands::StartConventions;
+use crate::compose::commands::{LoneFiles, StartConventions};
 use crate::compose::finder::ProjectFinder;
 use crate::compose::load::LoadedProject;
 use crate::compose::problem::ComposeProblem;
@@ -37,7 +39,14 @@ impl ProjectFinder<'_> {
 
         if has_overlays || !conventions.commands.is_empty() {
             let budget = Budget::default();
-            for family in families::group(self, std::mem::take(&mut projects), &conventions, knowledge) {
+            let ids = projects.iter().flat_map(|stack| &stack.project.files);
+            let compose_files = ids.map(|file| self.file_cache.sources.name(*file).to_owned()).collect();
+            let files = self.files;
+            let lone_files = LazyCell::new(|| LoneFiles::find(files, &compose_files, &conventions.commands));
+
+            for mut family in families::group(self, std::mem::take(&mut projects), &conventions, knowledge) {
+                family.may_have_lone_base =
+                    may_have_lone_base(self, &family, |base| lone_files.contains(base));
                 projects.extend(expand_family(self, family, knowledge, &budget));
             }
         }
@@ -52,6 +61,23 @@ impl ProjectFinder<'_> {
 fn may_have_overlay(stack: &LoadedProject, sources: &Sources) -> bool {
     let mut names = stack.project.files.iter().map(|file| path::file_name(sources.name(*file)));
     !stack.undeclared_uses.is_empty() || !stack.starts.guessed_files.is_empty() || !names.all(is_default_file)
+}
+
+/// Returns `true` if git ignores the `.env` that chooses the files of the `family`, or if one of its bases `may_run_alone`.
+fn may_have_lone_base(
+    finder: &ProjectFinder<'_>,
+    family: &FileFamily,
+    may_run_alone: impl Fn(&str) -> bool,
+) -> bool {
+    family.known_starts().any(|start| {
+        let is_dotenv = start.evidence == StartEvidence::Dotenv;
+        if is_dotenv && finder.files.is_ignored(&path::child(merge::working_directory(start), ".env")) {
+            return true;
+        }
+        // The search reads many files, and without a `.env` its result only matters for a change.
+        let [base, _, ..] = start.files.as_slice() else { return false };
+        (is_dotenv || finder.options.run.is_compared) && may_run_alone(finder.file_cache.sources.name(*base))
+    })
 }
 
 /// Stops reporting variables as unset if a script, a guide or a sample env file sets them.

@@ -22,6 +22,8 @@ pub(super) struct FileFamily {
     pub(super) commands: Vec<ComposeStart>,
     /// Whether a command without `-f` may run in the folder of one of the stacks, as after `cd "$service"`.
     pub(super) may_run_without_overlays: bool,
+    /// Whether a base may run alone somewhere, even if `.env` or each known command adds an overlay.
+    pub(super) may_have_lone_base: bool,
 }
 
 pub(super) struct FamilyStack {

@@ -60,7 +60,10 @@ pub(super) fn always_has_overlay(family: &FileFamily, single_files: &SingleFiles
         || family.known_starts().filter(|start| start.created_containers != CreatedContainers::Nothing);
     // A mere list of files, as in `.env.example`, starts nothing.
     let has_command = commands().any(|start| start.evidence.is_proved() || start.is_in_test);
-    has_command && !family.may_run_without_overlays && commands().all(adds_overlay)
+    has_command
+        && !family.may_run_without_overlays
+        && !family.may_have_lone_base
+        && commands().all(adds_overlay)
 }
 
 /// Returns `true` if the command names either no service of its files, or all of their nodes.

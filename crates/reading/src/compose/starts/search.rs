@@ -248,10 +248,10 @@ impl StartSearch<'_, '_> {
 
     /// Returns the start of a `.env` whose `COMPOSE_FILE` adds an overlay to the base of `project`.
     ///
-    /// Returns `None` if a command or a guide names the base alone.
+    /// Returns `None` if the base may still run alone, for example because a command names it.
     fn dotenv_with_overlay(&self, project: &ComposeProject) -> Option<&ComposeStart> {
         let base = project.files.first()?;
-        if self.family.known_starts().any(|start| start.files == [*base]) {
+        if self.family.may_have_lone_base || self.family.known_starts().any(|start| start.files == [*base]) {
             return None;
         }
         self.family.known_starts().find(|start| {
