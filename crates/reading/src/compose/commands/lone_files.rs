@@ -9,6 +9,7 @@ use crate::by_name;
 use crate::compose::start::CreatedContainers;
 use crate::hash::HashSet;
 use crate::source::{Files, path};
+use crate::words::contains_any;
 
 /// The compose files that may run without an overlay.
 #[derive(Default)]
@@ -34,6 +35,7 @@ impl LoneFiles {
             if !compose_files.contains(&file)
                 && files.is_small_text(&file)
                 && let Ok(content) = files.content(&file)
+                && contains_any(content.as_str(), &["ompose", ".yaml", ".yml"])
             {
                 lone.search_file(&file, content.as_str(), &compose_names);
             }
