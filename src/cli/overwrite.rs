@@ -24,6 +24,10 @@ const OUTPUT_PREFIXES: [&str; 3] = [
 /// Words that show a JSON or YAML text to be about Kafka.
 const KAFKA_WORDS: [&str; 4] = ["kafka", "bootstrap", "broker", "connector.class"];
 
+/// Parts of the commands that kraftlint reads in a guide.
+const GUIDE_COMMANDS: [&str; 6] =
+    ["docker compose ", "-compose ", "COMPOSE_FILE=", "stack deploy ", "kubectl ", "--allow-principal"];
+
 /// Fails if one of the `outputs` is an input of the run, even through a link, or may be the input of another run.
 /// Earlier output may be replaced, unless the user has named it as an input. `baseline` is the file of `--baseline`.
 ///
@@ -103,11 +107,27 @@ fn may_be_input(path: &str, text: &str) -> bool {
     if !by_name::may_be_report(&link_target) {
         return true;
     }
+    if by_name::extension(&link_target) == "md" && contains_any(text, &GUIDE_COMMANDS) {
+        return true;
+    }
     match role_of_text(text.as_bytes()) {
         // Notes and any JSON also look like YAML.
-        Some(Role::Yaml) => is_baseline(text) || contains_any(&text.to_ascii_lowercase(), &KAFKA_WORDS),
+        Some(Role::Yaml) => is_baseline(text) || may_configure_kafka(&text.to_ascii_lowercase()),
         role => role.is_some(),
     }
+}
+
+/// Returns `true` if lower-case JSON or YAML mentions Kafka in a key, or anywhere if it is nested. A note such as
+/// `todo: upgrade kafka` does neither.
+fn may_configure_kafka(text: &str) -> bool {
+    let is_nested = if text.trim_start().starts_with('{') {
+        text.matches(['{', '[']).count() > 1
+    } else {
+        text.lines().any(|line| line.starts_with(' ') && line.contains(':'))
+    };
+    let mut keys =
+        text.rsplit(':').skip(1).filter_map(|part| part.trim_end().rsplit([' ', ',', '\n']).next());
+    is_nested && contains_any(text, &KAFKA_WORDS) || keys.any(|key| contains_any(key, &KAFKA_WORDS))
 }
 
 fn is_baseline(text: &str) -> bool {

@@ -5,6 +5,7 @@ use std::io;
 use super::text::{OutputAudience, defuse_ci_commands};
 use super::{SourceViews, plain};
 use kraftlint_checks::report::{Node, Report, Setting};
+use kraftlint_knowledge::secret::is_secret_key;
 use kraftlint_model::Model;
 use kraftlint_reading::source::Span;
 
@@ -42,7 +43,8 @@ pub(crate) fn write(node: &Node, report: &Report, model: &Model, out: &mut dyn i
             text.push_str(&format!("# Has control characters: {}{location}\n", plain(key)));
         } else {
             if masked != *value {
-                text.push_str(&format!("# Secret:{location}\n"));
+                let label = if is_secret_key(key) { "Secret" } else { "May be a secret" };
+                text.push_str(&format!("# {label}:{location}\n"));
             }
             text.push_str(&property_line(key, &masked));
         }

@@ -77,7 +77,7 @@ pub fn may_be_report(file: &str) -> bool {
     if !name.contains('.') {
         let mut words = name.split(['-', '_']);
         return words.any(|word| {
-            is_any_of(word, &["findings", "notes", "out", "output", "report", "result", "results"])
+            is_any_of(word, &["findings", "notes", "out", "output", "report", "result", "results", "summary"])
         });
     }
     let stem = name.split('.').next().unwrap_or("");

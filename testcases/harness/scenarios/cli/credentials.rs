@@ -20,6 +20,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("show prints only settings and addresses", unknown_values),
     ("a finding shows no path of a URL, and no other line", around_findings),
     ("a full-width separator is named, and what follows it is masked", full_width),
+    ("a baseline still hides a line with a full-width separator", full_width_in_baseline),
 ];
 
 /// No output may have one of these words, of which the passwords consist.
@@ -193,6 +194,7 @@ fn unknown_values(c: &mut Complaints) {
         );
         c.lacks(&shown, &["quokka", "ann:"]);
     }
+    c.has(&output(&folder, &["show", "--format", "properties"]), &["# May be a secret: (server.properties:"]);
 
     let app = "  shop:
     image: shop:1
@@ -205,12 +207,18 @@ fn unknown_values(c: &mut Complaints) {
       CACHE_HOST: cache
       SPRING_KAFKA_BOOTSTRAP_SERVERS: elm:9092
       CONSUMER_GROUP_ID: billing
+      CONNECT_KEY_CONVERTER: org.example.Converter
+      CONNECT_CONFIG_STORAGE_TOPIC: settings
+      CONNECT_SESSION_ID: quokka
+      JMX_PORT: 9101
+      KAFKA_LOG4J_ROOT_LOGLEVEL: WARN
 ";
     let all = all_outputs("unknown-variables", &[("compose.yml", &format!("{COMPOSE}{app}{VOLUME}"))], c);
     c.has(
         &all,
         &["SESSION_ID: \"********\"", "postgresql://db:5432/*", "CACHE_HOST: cache", "GROUP_ID: billing"],
     );
+    c.has(&all, &["org.example.Converter", "TOPIC: settings", "JMX_PORT: \"9101\"", "LOGLEVEL: WARN"]);
 }
 
 fn around_findings(c: &mut Complaints) {
@@ -255,4 +263,25 @@ fn full_width(c: &mut Complaints) {
     let server = format!("{SERVER}# 注意：rack\nssl.key.password=＝quokka\n");
     let all = all_outputs("full-width-value", &[("server.properties", &server)], c);
     c.lacks(&all, &["is followed by"]);
+}
+
+fn full_width_in_baseline(c: &mut Complaints) {
+    // An earlier release wrote these entries.
+    let baseline = r#"{"version": 1, "findings": [
+        {"code":"KL505","file":"server.properties","severity":"error","fingerprint":"e4a3ae3b6cfcade4"},
+        {"code":"KL501","file":"server.properties","severity":"warning","fingerprint":"85d2430472c4fb85"},
+        {"code":"KL501","file":"server.properties","key":"num.io.threads\u00ef\u00bc\u009a","severity":"info","fingerprint":"4fd84aa9f1f4b914"}
+    ]}"#;
+    for (line, is_known) in [
+        ("log.retention.hours ＝ 24", true),
+        ("log.retention.hours＝ 24", true),
+        ("num.io.threads： 8", true),
+        ("num.io.threads ＝ 8", false),
+    ] {
+        let server = format!("{SERVER}{line}\n");
+        let folder =
+            folder_with("full-width-baseline", &[("server.properties", &server), ("known.json", baseline)]);
+        let shown = output(&folder, &["--baseline", "known.json"]);
+        c.equal(line, &is_known, &!shown.contains("is followed by"));
+    }
 }

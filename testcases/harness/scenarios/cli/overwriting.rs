@@ -91,6 +91,9 @@ fn other_inputs(c: &mut Complaints) {
         ("report", "#!/bin/sh\n"),
         ("orders.json", "{\"connector.class\": \"FileStreamSink\"}\n"),
         ("node.txt", SERVER),
+        ("stack.txt", COMPOSE),
+        ("task.json", "{\"containers\": [{\"image\": \"apache/kafka\"}]}\n"),
+        ("SETUP.md", "Start it with `docker compose -f stack/compose.yml up`.\n"),
     ];
     for (file, text) in others {
         run::write(&folder, file, text);
@@ -110,7 +113,14 @@ fn other_inputs(c: &mut Complaints) {
         c.check(fs::read(folder.join(file)).unwrap() == before, || format!("{file} has changed"));
     }
 
-    for (file, text) in [("notes.txt", "TODO: tidy up\n"), ("old.json", "{\"old\": true}\n")] {
+    for (file, text) in [
+        ("notes.txt", "TODO: tidy up\n"),
+        ("plans.txt", "TODO:\n- move Kafka\n"),
+        ("old.json", "{\"old\": true}\n"),
+        ("state.json", "{\n  \"step\": \"check-kafka\",\n  \"done\": false\n}\n"),
+        ("step_summary_07c1", "# Checks of Kafka\n"),
+        ("comment.md", "Checking docker-compose.yml\n"),
+    ] {
         run::write(&folder, file, text);
         c.equal(file, &0, &run::run(&folder, &["--isolated", "checked", "-o", file]).code);
     }

@@ -1,4 +1,4 @@
-//! KL013, KL012: full-width punctuation in a list, as in `broker，controller`, or after a key, as in `node.id＝1`.
+//! KL013, KL012, KL501: full-width punctuation in a list, as in `broker，controller`, or after a key, as in `node.id＝1`.
 //!
 //! Chinese and Japanese input methods produce these characters. Kafka does not treat them as separators.
 

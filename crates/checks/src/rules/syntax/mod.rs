@@ -34,7 +34,7 @@ use crate::base::check::*;
 
 pub(crate) const CHECKS: &[Check] = &[
     run(compose_problems::check, &[KL001, KL002, KL003, KL005, KL007, KL008, KL010, KL014]),
-    file(properties::check, &[KL001, KL004, KL005, KL006, KL012, KL014]),
+    file(properties::check, &[KL001, KL004, KL005, KL006, KL012, KL014, KL501]),
     file(dropped_line_break::check, &[KL012]),
     file(wrapped_list::check, &[KL012]),
     run(program_yaml::check, &[KL002]),

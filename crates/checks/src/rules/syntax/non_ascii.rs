@@ -7,6 +7,7 @@ use std::ops::Range;
 
 use super::full_width;
 use super::known_keys::is_known;
+use crate::base::finding::GarbledPart;
 use crate::base::prelude::*;
 use kraftlint_model::PropertyFileKind;
 use kraftlint_reading::full_width::find_separator;
@@ -36,11 +37,10 @@ pub(crate) fn check(cx: &OneFile<'_>, out: &mut Sink) {
         if let Some(sign) = find_separator(property.value.as_str()).filter(|sign| sign.range.start == 0)
             && cx.sources.text(property.separator).trim().is_empty()
         {
-            out.push(
-                full_width::wrong_separator(Code::KL013, key, &property.value, &sign)
-                    .key(key)
-                    .caused_by_typo(),
-            );
+            let mut finding = full_width::wrong_separator(Code::KL013, key, &property.value, &sign).key(key);
+            // The finding takes the rule of an error on this line, by which baselines know the mistake.
+            finding.impact.garbled_part = Some(GarbledPart::Line(property.line));
+            out.push(finding);
             continue;
         }
         match full_width::check(cx, &property.key, key, &property.value) {

@@ -5,6 +5,7 @@ use super::{Baseline, stages};
 use crate::base::diagnostic::concerned::ConcernedParty;
 use crate::base::diagnostic::mask::HIDDEN;
 use crate::base::diagnostic::{Code, Diagnostic, Effect, Severity};
+use kraftlint_reading::full_width;
 use kraftlint_reading::hash::HashSet;
 use kraftlint_reading::sort::distinct;
 
@@ -94,7 +95,9 @@ fn covers_grades(entry: &Known, finding: &Diagnostic) -> bool {
     let mut severity = [Severity::Info, Severity::Warning, Severity::Error]
         .into_iter()
         .find(|severity| entry.severity.as_deref() == Some(severity.name()));
-    if entry.effect.is_none() && finding.identity.is_hint_in_old_baselines {
+    // Older entries may record an unknown key with a full-width separator as a hint.
+    let has_full_width_sign = entry.key.as_deref().and_then(full_width::find_separator).is_some();
+    if has_full_width_sign || entry.effect.is_none() && finding.identity.is_hint_in_old_baselines {
         severity = severity.max(Some(Severity::Warning));
     }
     if severity == Some(finding.severity) {

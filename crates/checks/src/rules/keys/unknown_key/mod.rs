@@ -54,7 +54,7 @@ fn is_exempt(owner: &SettingsOwner<'_>, setting: &Setting) -> bool {
         "logs.dir" => value.trim() == "/opt/bitnami/kafka/logs",
         // Kafka Streams has this key, and so do applications that create topics.
         "replication.factor" => !owner.is_server(),
-        // KL012 or KL018 names the sign in `node.id＝1`.
+        // The syntax rules name the sign in `node.id＝1`.
         key if full_width::find_separator(key).is_some() => true,
         // A single word without a value is a stray line, which KL012 reports.
         key => value.is_empty() && !key.contains('.'),

@@ -23,7 +23,14 @@ pub(super) fn check_not_a_setting(kind: PropertyFileKind, property: &Property) -
     if let Some(sign) = find_separator(property.key.as_str())
         && (is_known(kind, sign.key) || sign.key.contains('.'))
     {
-        return Some(full_width::wrong_separator(Code::KL012, sign.key, &property.key, &sign));
+        let finding = |code| full_width::wrong_separator(code, sign.key, &property.key, &sign);
+        // With a separator further on, as in `node.id： 1`, the line is a setting with an unknown key.
+        let is_setting = !property.separator.is_empty();
+        return Some(if is_setting {
+            finding(Code::KL501).key(property.key.as_str())
+        } else {
+            finding(Code::KL012)
+        });
     }
     if !is_stray_word(kind, property) {
         return None;

@@ -12,9 +12,18 @@ use super::{ShownWords, is_identifier_char};
 /// The length of a cluster id, which is a UUID in Base64.
 const CLUSTER_ID_LENGTH: usize = 22;
 
+/// The settings of Kafka Connect and of the images' scripts, which the catalog lacks.
+const OTHER_SETTINGS: &str = "key.converter value.converter header.converter key.converter.schemas.enable \
+    value.converter.schemas.enable config.storage.topic offset.storage.topic status.storage.topic \
+    config.storage.replication.factor offset.storage.replication.factor status.storage.replication.factor \
+    offset.storage.partitions status.storage.partitions offset.storage.file.filename offset.flush.interval.ms \
+    offset.flush.timeout.ms plugin.path plugin.discovery rest.port rest.advertised.host.name rest.advertised.port \
+    rest.advertised.listener jmx.port log4j.root.loglevel log4j.loggers tools.log4j.loglevel allow.plaintext.listener";
+
 /// The names of all Kafka settings.
-static SETTINGS: LazyLock<HashSet<&str>> =
-    LazyLock::new(|| ConfigScope::ALL.into_iter().flat_map(catalog::keys).collect());
+static SETTINGS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
+    ConfigScope::ALL.into_iter().flat_map(catalog::keys).chain(OTHER_SETTINGS.split(' ')).collect()
+});
 
 /// The endings of keys whose values may look random, but are public.
 const PUBLIC_IDENTIFIERS: [&str; 10] = [
