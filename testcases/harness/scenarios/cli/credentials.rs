@@ -281,7 +281,7 @@ fn full_width_in_baseline(c: &mut Complaints) {
         let server = format!("{SERVER}{line}\n");
         let folder =
             folder_with("full-width-baseline", &[("server.properties", &server), ("known.json", baseline)]);
-        let shown = output(&folder, &["--baseline", "known.json"]);
+        let shown = output(&folder, &["--baseline", "known.json", "--format", "concise"]);
         c.equal(line, &is_known, &!shown.contains("is followed by"));
     }
 }
