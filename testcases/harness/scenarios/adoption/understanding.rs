@@ -80,7 +80,8 @@ fn deleted_topic(c: &mut Complaints) {
         let command = format!("/opt/kafka/bin/kafka-topics.sh --bootstrap-server k1:9092 {options}");
         format!("services:\n  tidy: {{image: 'apache/kafka:4.1.0', command: '{command}'}}")
     };
-    let (files, warning) = (compose("deleted topic"), ["a new command deletes messages", UNCERTAIN[1]]);
+    let (files, warning) =
+        (compose("deleted topic"), ["changes the cluster with one of Kafka's tools", UNCERTAIN[1]]);
     c.has(&files.plan("services:", &service("--delete --topic orders")), &warning);
     c.lacks(&files.plan("services:", &service("--describe --topic orders")), &warning);
 
