@@ -92,8 +92,8 @@ class Machines:
 
     def prepare(self) -> None:
         shutil.rmtree(self.root, ignore_errors=True)
-        # Java compares the names in this file letter by letter.
-        spellings = [(machine, name) for machine in MACHINES for name in (machine, machine.upper())]
+        # Java compares the names in this file letter by letter. A case may rename a host from `kafka-a.old`.
+        spellings = [(machine, name) for machine in MACHINES for name in (machine, machine.upper(), f"{machine}.old")]
         names = "".join(f"{self.address(machine)} {name}\n" for machine, name in spellings)
         for machine in MACHINES:
             self.home(machine).mkdir(parents=True)

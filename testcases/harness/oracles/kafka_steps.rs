@@ -189,7 +189,12 @@ fn new_broker(c: &mut Complaints) {
     check_order(c, &lines, &["(id 4)", "does not move partitions", "--execute", "\"replicas\":"]);
     c.has(&lines, &["first read its meta.properties"]);
     c.lacks(&lines, &["add-controller"]);
-    check_followed(c, &lines, &recorded::cases("changes"), &["broker-replaced"]);
+    check_followed(
+        c,
+        &lines,
+        &recorded::cases("changes"),
+        &["broker-replaced", "broker-added-with-generated-plan"],
+    );
 }
 
 fn edited(files: Files, from: &str, to: &str) -> Files {

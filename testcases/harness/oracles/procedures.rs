@@ -34,6 +34,7 @@ const PAGES: &[(&str, &[&str])] = &[
     ("KL950-node-id-changed", &["broker-replaced"]),
     ("KL952-data-directory-changed", &["directories-of-static-voters", "late-topic-in-dropped-directory"]),
     ("KL953-metadata-log-moved", &["directories-of-dynamic-voters", "late-topic-beside-metadata-log"]),
+    ("KL954-new-directory-not-formatted", &["directories-of-static-voters", "log-dir-appended-in-rolls"]),
     (
         "KL956-voters-changed",
         &[
@@ -53,6 +54,7 @@ const PAGES: &[(&str, &[&str])] = &[
             "controller-in-three-rolls-on-4",
             "controller-in-three-rolls-dynamic",
             "controller-in-three-rolls-after-finalizing",
+            "controller-hosts-after-finalizing",
             "initial-controllers-in-third-roll",
         ],
     ),

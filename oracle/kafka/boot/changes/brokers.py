@@ -2,7 +2,7 @@
 
 from change import Change, Step
 
-from changes.states import BOOTSTRAP, NEW, cluster, reassign, single, triple
+from changes.states import BOOTSTRAP, EXECUTE_PLAN, NEW, REASSIGN, cluster, reassign, single, triple
 
 TWO = cluster(both=(1,), brokers=(2,))
 CONFIGS = f"kafka-configs.sh {BOOTSTRAP}"
@@ -13,9 +13,22 @@ EAGER = {"log.initial.task.delay.ms": 0, "log.retention.check.interval.ms": 200}
 HOLDERS = f"kafka-topics.sh {BOOTSTRAP} --describe --topic orders | grep -o 'Replicas: [0-9,]*' | sort -u"
 OLD_AND_NEW = cluster(both=(1,), brokers=(2, 3))
 UNREGISTER = f"touch admin && kafka-cluster.sh unregister {BOOTSTRAP} --config admin --id 2"
+GENERATE_PLAN = (
+    """echo '{"version":1,"topics":[{"topic":"orders"}]}' > topics.json""",
+    f"{REASSIGN} --generate --topics-to-move-json-file topics.json --broker-list 1,2 > proposal",
+    # The tool prints the current assignment first.
+    "grep -A1 '^Proposed' proposal | tail -1 > plan.json",
+)
 
 CASES = [
     Change("broker-added", "A second broker is added.", NEW, single(), [Step(TWO, "none")]),
+    Change(
+        "broker-added-with-generated-plan",
+        "A second broker is added, and gets partitions by the plan that --generate proposes.",
+        NEW,
+        single(),
+        [Step(TWO, "none", show=HOLDERS), Step(TWO, "none", (*GENERATE_PLAN, *EXECUTE_PLAN), show=HOLDERS)],
+    ),
     Change(
         "broker-removed",
         "A broker is removed while it has the only replica of a partition.",

@@ -17,8 +17,9 @@ from changes.states import (
     formats,
     reassign,
     single,
+    triple,
 )
-from changes.voters import JOINING, VOTERS
+from changes.voters import FINALIZE, JOINING, KRAFT_VERSION, VOTERS
 
 OTHER = "/var/lib/kafka/other"
 METADATA = "/var/lib/kafka/metadata"
@@ -50,6 +51,22 @@ def pages_followed(name: str, release: str, is_dynamic: bool) -> Change:
             Step(formats(both, JOINING) if is_dynamic else formats(both), "all"),
             Step(both, "none", reassign([1], second)),
             Step(nodes(second, metadata=OTHER), "all", show=VOTERS),
+        ],
+    )
+
+
+def appended_in_rolls() -> Change:
+    two = formats(triple({"log.dirs": f"{DATA},{OTHER}"}))
+    three = formats(triple({"log.dirs": f"{DATA},{OTHER},/var/lib/kafka/third"}), JOINING)
+    return Change(
+        "log-dir-appended-in-rolls",
+        "One voter at a time stops, formats a new directory and starts, before and after the upgrade is finalized.",
+        NEW,
+        triple(),
+        [
+            Step(two, "rolling"),
+            Step(two, "none", (FINALIZE,), show=KRAFT_VERSION),
+            Step(three, "rolling", show=VOTERS),
         ],
     )
 
@@ -180,6 +197,7 @@ CASES = [
         formats(dirs(DATA)),
         [Step(formats(dirs(DATA, OTHER)), "all")],
     ),
+    appended_in_rolls(),
     pages_followed("directories-of-static-voters", NEW, is_dynamic=False),
     pages_followed("directories-of-dynamic-voters", OLD, is_dynamic=True),
     emptied_twice("late-topic-in-dropped-directory", OTHER, DATA, dirs(DATA)),

@@ -1,5 +1,6 @@
 """The listeners between brokers and those of the controllers."""
 
+import re
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
@@ -85,6 +86,23 @@ def second_controller_listener(
         release,
         state(CONTROLLER),
         [*rolls, Step(state(SECURE), "all")],
+    )
+
+
+def hosts_renamed() -> Change:
+    new = triple()
+    old = {path: re.sub(r"(kafka-\w):9093", r"\1.old:9093", text) for path, text in new.items()}
+    hosts = f"{QUORUM} describe --status | grep '^CurrentVoters' | grep -o 'CONTROLLER://[a-z.-]*' | sort"
+    return Change(
+        "controller-hosts-after-finalizing",
+        "The voters of a finalized quorum get new host names in one roll; the old names only stop working after it.",
+        NEW,
+        old,
+        [
+            Step(old, "none", (FINALIZE,), show=f"{KRAFT_VERSION}; {hosts}"),
+            Step(new, "rolling", show=hosts),
+            Step(new, "all", ("sed -i '/[.]old$/d' ../*/hosts",)),
+        ],
     )
 
 
@@ -198,6 +216,7 @@ CASES = [
             Step(of_controllers(SECURE), "rolling"),
         ],
     ),
+    hosts_renamed(),
     Change(
         "initial-controllers-in-third-roll",
         "Dynamic voters switch to their second listener; the roll that removes the first also edits the format step.",

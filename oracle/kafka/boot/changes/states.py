@@ -20,6 +20,11 @@ READ_LATE = (
     f"kafka-console-consumer.sh {BOOTSTRAP} --topic late --from-beginning --max-messages 12 --timeout-ms 60000 2>&1"
     " | grep '^Processed'"
 )
+REASSIGN = f"kafka-reassign-partitions.sh {BOOTSTRAP}"
+EXECUTE_PLAN = (
+    f"{REASSIGN} --reassignment-json-file plan.json --execute",
+    f"while {REASSIGN} --reassignment-json-file plan.json --verify | grep 'in progress'; do sleep 1; done",
+)
 
 
 def voters(*ids: int, port: int = 9093) -> str:
@@ -77,9 +82,4 @@ def reassign(replicas: list[int], log_dir: str = "", topic: str = "orders") -> t
     """The commands that move all partitions of a topic to these brokers, and wait until they are there."""
     target = {"replicas": replicas} | ({"log_dirs": [log_dir] * len(replicas)} if log_dir else {})
     plan = {"version": 1, "partitions": [{"topic": topic, "partition": number} | target for number in range(3)]}
-    tool = f"kafka-reassign-partitions.sh {BOOTSTRAP} --reassignment-json-file plan.json"
-    return (
-        f"echo '{json.dumps(plan)}' > plan.json",
-        f"{tool} --execute",
-        f"while {tool} --verify | grep 'in progress'; do sleep 1; done",
-    )
+    return (f"echo '{json.dumps(plan)}' > plan.json", *EXECUTE_PLAN)
