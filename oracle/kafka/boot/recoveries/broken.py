@@ -236,7 +236,7 @@ class Broken(Rollout):
         until("no topic", lambda: self.ask("kafka-a", "create").error)
         patience = PATIENCE + (NEXT_ELECTION if self.slip.rebuilt else 0)
         until("writes fail", lambda: self.ask("kafka-a", "write", "last").error, patience)
-        until("not in sync", lambda: self.ask("kafka-a", "in-sync", "1", "2", "3", "4").error)
+        until("not in sync", lambda: self.ask("kafka-a", "in-sync", "1", "2", "3", "4", "5").error)
         brokers = [node for node in self.nodes if self.has_role(node, "broker")]
         wanted = (self.messages() - only_in_copy) | {"orders/last/0"}
         until("messages lost", lambda: "".join(self.lacks(node, wanted) for node in brokers))

@@ -42,7 +42,9 @@ class Follower(Operator):
             "Run .* If it lists every node": self.require_separate_quorums,
             "Stop all nodes, install the new files": lambda _: self.restart(self.cluster.nodes),
         }
-        if not self.steps:
+        if self.cluster.slip.is_finalized:
+            sections.empty_finalized_voter(self, self.cluster.slip.rebuilt)
+        elif not self.steps:
             self.restart_changed()
         while self.steps:
             step = self.steps.pop(0)

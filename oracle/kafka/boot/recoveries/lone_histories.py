@@ -2,7 +2,7 @@
 
 import time
 
-from changes.states import NEW, OLD, voters
+from changes.states import NEW, OLD, cluster, formats, voters
 from changes.voters import only
 
 from recoveries.broken import SETTLE, Broken, server, until
@@ -17,11 +17,13 @@ MOST_STARTS = 4
 class AfterCleanStop(Broken):
     """The voter leaves a healthy cluster, which gets more messages and another topic. It comes back with the slip."""
 
+    replicas = 3
+
     def run_with_slip(self) -> None:
         self.prepare()
         self.put(self.slip.after)
         self.resume(self.nodes)
-        self.topics = {"orders": 3}
+        self.topics = {"orders": self.replicas}
         self.fill_all("kafka-a", "healthy")
         self.leave()
         # Until the voter is fenced, a new topic could get a replica on it.
@@ -46,7 +48,7 @@ class AfterCleanStop(Broken):
             self.halt([LONE])
             self.resume([LONE])
             time.sleep(2 * SETTLE)
-            if all(self.is_down(node) for node in OTHERS):
+            if all(self.is_down(node) for node in self.nodes if node != LONE):
                 return
         raise RuntimeError("the lone voter does not crash the others")
 
@@ -76,6 +78,16 @@ class BothWroteToOneTopic(BothHaveTopics):
     written_alone = frozenset({"returns", "orders"})
 
 
+class BrokerFollows(AfterCleanStop):
+    """The lone voter crashes two controllers and two brokers. One broker starts again, and follows it."""
+
+    replicas = 2
+
+    def run_with_slip(self) -> None:
+        super().run_with_slip()
+        self.resume(["kafka-a"])
+
+
 class OthersNeverRan(Broken):
     """The other voters are formatted, but only the lone voter has been started."""
 
@@ -94,6 +106,12 @@ def slip(history: str, release: str, copies: int) -> Slip:
     return Slip(f"lone voter: {history}/{release}", release, wrong, voters(*ALL), right)
 
 
+def with_separate_roles(release: str) -> Slip:
+    right = formats(cluster(controllers=(2, 3, 4), brokers=(1, 5), copies=2))
+    wrong = right | formats(cluster(controllers=(3,)))
+    return Slip(f"lone voter: a broker follows it/{release}", release, wrong, voters(2, 3, 4), right)
+
+
 # With one copy as the default, min.insync.replicas is 1, so the lone voter takes messages by itself.
 BOOTS = [
     (slip(history, release, copies), kind)
@@ -105,5 +123,6 @@ BOOTS = [
     )
     for release in (OLD, NEW)
 ] + [(slip("both sides wrote to one topic", OLD, 1), BothWroteToOneTopic)]
+BOOTS += [(with_separate_roles(release), BrokerFollows) for release in (OLD, NEW)]
 LONE_SLIPS = [slip for slip, _ in BOOTS]
 HISTORIES: dict[str, type[Broken]] = {slip.name: kind for slip, kind in BOOTS}

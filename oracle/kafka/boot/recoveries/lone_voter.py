@@ -18,11 +18,11 @@ Topics = dict[str, str]
 def repair(operator: Operator) -> None:
     text, cluster = operator.advisor.read(FIRST_SECTION), operator.cluster
     [lone] = [node for node in cluster.nodes if re.search(r"voters=[^,]+?\n", cluster.files[server(node)])]
-    others = [node for node in cluster.nodes if node != lone]
+    others = [node for node in cluster.nodes if node != lone and cluster.has_role(node, "controller")]
     own = topics_on_disk(operator, lone, text)
     lists = [topics for node in others if (topics := topics_on_disk(operator, node, text))]
 
-    is_majority = 2 * len(lists) > len(cluster.nodes)
+    is_majority = 2 * len(lists) > len(others) + 1
     if not is_majority and all(topics.keys() <= own.keys() for topics in lists):
         join_lone_voter(operator, lone, others)
     elif not is_majority or any(topics != lists[0] for topics in lists):
@@ -40,6 +40,17 @@ def topics_on_disk(operator: Operator, node: str, text: str) -> Topics:
     return {number: name for name, number in re.findall(r'"name":"([^"]*)","topicId":"([^"]*)"', output)}
 
 
+def stray_partitions(operator: Operator, node: str) -> list[str]:
+    return re.findall(r"(\S+)\.\w+-stray", operator.cluster.command(node, f"ls {DATA}"))
+
+
+def is_misled(operator: Operator, broker: str, other_voter: str) -> bool:
+    """Whether the disk of a broker without the controller role shows that it has followed the lone voter."""
+    text = operator.advisor.read(FIRST_SECTION)
+    has_other_topics = topics_on_disk(operator, broker, text) != topics_on_disk(operator, other_voter, text)
+    return has_other_topics or bool(stray_partitions(operator, broker))
+
+
 def on_disk(command: str) -> str:
     return command.replace("DIR", DATA).replace("BACKUP", "backup")
 
@@ -47,19 +58,30 @@ def on_disk(command: str) -> str:
 def rejoin_others(operator: Operator, lone: str, others: list[str], moves: tuple[str, ...] = ()) -> None:
     """`moves` are further commands for the step that moves the metadata log."""
     text, cluster = operator.advisor.read("The other voters have served the topics"), operator.cluster
+    brokers = [node for node in cluster.nodes if not cluster.has_role(node, "controller")]
     cluster.halt([lone])
+    misled = [node for node in brokers if is_misled(operator, node, others[0])]
+    cluster.halt(misled)
     cluster.resume([node for node in others if cluster.is_down(node)])
     leaders = [[operator.id_of(node)] for node in others]
+    describe = quoted(text, "--status")
+    if not any(cluster.has_role(node, "broker") for node in others):
+        describe = describe.replace("--bootstrap-server kafka-a:9092", f"--bootstrap-controller {others[0]}:9093")
 
     def without_leader() -> str:
-        status = operator.try_tool(quoted(text, "--status"))
+        status = operator.try_tool(describe)
         return "" if re.findall(r"LeaderId:\s+(\d+)", status) in leaders else status or "no answer"
 
     until("no leader", without_leader)
     for command in quoted(text, "mv "), *moves:
         cluster.command(lone, on_disk(command))
-    operator.moved.append(lone)
+    for node in misled:
+        cluster.command(node, on_disk(quoted(text, "mv ")))
+        for partition in stray_partitions(operator, node):
+            cluster.command(node, on_disk(quoted(text, "mv -T")).replace("TOPIC-PARTITION", partition))
+    operator.moved += [lone, *misled]
     operator.start([lone])
+    operator.start([node for node in brokers if cluster.is_down(node)])
 
 
 def join_lone_voter(operator: Operator, lone: str, others: list[str]) -> None:

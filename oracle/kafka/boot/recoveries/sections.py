@@ -3,7 +3,7 @@
 import re
 
 from changes.states import DATA
-from changes.voters import only
+from changes.voters import KRAFT_VERSION, only
 from rollout import Failed
 
 from recoveries.advisor import quoted
@@ -86,13 +86,29 @@ def empty_newer_voter(operator: Operator, older: str, newer: str) -> None:
     operator.note_offsets(text)
     cluster.halt([newer])
     operator.check_topics(text, operator.id_of(older))
+    start_voter_empty(operator, newer)
 
+
+def empty_finalized_voter(operator: Operator, node: str) -> None:
+    """Before its steps, the help says to read `kraft.version`, and names this section for level 1."""
+    cluster = operator.cluster
+    if cluster.command("kafka-a", KRAFT_VERSION).split()[-1] != "1":
+        raise Failed("the quorum is static", "")
+    if cluster.command(node, quoted(operator.advisor.read("The check for messages"))):
+        raise Failed("there are messages", "")
+    operator.require_topics()
+    cluster.halt([node])
+    start_voter_empty(operator, node)
+
+
+def start_voter_empty(operator: Operator, node: str) -> None:
+    """For a dynamic quorum. The node has stopped."""
     text = operator.advisor.read("One node starts empty")
-    move_aside(operator, [newer], text)
-    operator.format(newer, text)
-    operator.start([newer])
+    move_aside(operator, [node], text)
+    operator.format(node, text)
+    operator.start([node])
     operator.remove_old_directories(text)
-    operator.add_controller(newer, text)
+    operator.add_controller(node, text)
     operator.steps = []
 
 

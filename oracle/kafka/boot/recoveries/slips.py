@@ -47,6 +47,8 @@ class Slip:
     # A machine that loses its disk before the slip, and how often it is started with the slip.
     rebuilt: str = ""
     starts: int = 1
+    # The healthy cluster's upgrade is finalized, which makes a quorum with a voter list dynamic.
+    is_finalized: bool = False
 
 
 def three(*changes: Settings, copies: int = 1) -> Files:

@@ -8,7 +8,7 @@ from case import CLUSTER_ID
 from change import Files
 from changes.identity import OTHER_ID
 from changes.states import BOOTSTRAP, NEW, OLD, cluster, dynamic, formats, voters
-from changes.voters import JOINING, STANDALONE, only
+from changes.voters import FINALIZE, JOINING, STANDALONE, only
 from rollout import folder, machine_of, servers
 
 from recoveries.broken import SETTLE, Broken, server, until
@@ -45,6 +45,8 @@ class WasHealthy(Broken):
         if down := [node for node in nodes if self.state(server(node)) != "runs"]:
             raise RuntimeError(f"{down} do not run before the slip")
         self.add_voters()
+        if self.slip.is_finalized:
+            self.command("kafka-a", FINALIZE)
         until("no topic", lambda: self.ask("kafka-a", "create").error)
         until("no leaders", lambda: self.ask("kafka-a", "read").error)
         self.fill("kafka-a", "healthy")
@@ -167,9 +169,15 @@ def pasted(release: str) -> Slip:
     return Slip(f"was healthy: id and directory put back/{release}", release, wrong, "", founded(), healthy=founded())
 
 
+def rebuilt_after_finalizing(release: str) -> Slip:
+    name = f"was healthy: finalized voter rebuilt with another cluster id/{release}"
+    wrong = three() | only("kafka-c", formats(three(), cluster_id=OTHER_ID))
+    return Slip(name, release, wrong, CLUSTER_ID, three(), healthy=three(), rebuilt="kafka-c", is_finalized=True)
+
+
 LATER_SLIPS = [
     dataclasses.replace(slip, name=f"was healthy: {slip.name}/{release}")
     for kind in (copied_broker, fourth_host, grown, edited, rebuilt, variations)
     for release in ((NEW,) if kind is variations else (OLD, NEW))
     for slip in kind(release)
-] + [pasted(NEW)]
+] + [pasted(NEW), rebuilt_after_finalizing(NEW)]
