@@ -521,6 +521,11 @@ edits:
       - {acl.sh: "kafka-acls.sh --bootstrap-server mq.shop.internal:9092 «--list¦--remove» --topic a", plan: needs review}
       - {acl.sh: "«¦# kraftlint: ignore[KL903] agreed\n»kafka-acls.sh --bootstrap-server mq.shop.internal:9092 «--list¦--remove» --topic a", plan: nothing to do}
       - {acl.sh: "kafka-acls.sh --bootstrap-server mq.shop.internal:9092 «--remove¦--list» --topic a", plan: needs review}
+      - {acl.sh: "revoke() {\n  kafka-acls.sh --bootstrap-server mq.shop.internal:9092 --remove --topic $1\n}\nrevoke «a¦b»", plan: needs review}
+      - {acl.sh: "kafka-acls.sh --bootstrap-server mq.shop.internal:9092 --remove --topic $1", deploy.sh: "true\n«¦./acl.sh a»", plan: needs review}
+      - {acl.sh: "for t in a «¦b»\ndo\n  kafka-acls.sh --bootstrap-server mq.shop.internal:9092 --remove --topic $t\ndone", plan: needs review}
+      - {acl.sh: "for t in a «¦b»; do\n  echo $t\ndone\nkafka-acls.sh --bootstrap-server mq.shop.internal:9092 --remove --topic a", plan: nothing to do}
+      - {topics.sh: "add() {\n  TOPICS mq.shop.internal:9092 --create --topic $1\n}\ndrop() {\n  TOPICS mq.shop.internal:9092 --delete --topic $1\n}\nadd a\n«¦add b»", plan: nothing to do}
       - {topics.sh: "TOPICS mq.shop.internal:9092 --create --topic «a¦firmware.upgrade»", plan: nothing to do}
       - {stop.sh: "TOPICS mq.shop.internal:9092 «--list¦--delete --topic a»", plan: needs review}
       - {off.sh: "TOPICS mq.shop.internal:9092 «--list¦--delete --topic a»\nsystemctl stop kafka", plan: needs review}

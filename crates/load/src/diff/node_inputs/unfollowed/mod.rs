@@ -27,7 +27,7 @@ use kraftlint_model::diff::unfollowed_lines::{SearchedFile, UnfollowedFiles};
 use kraftlint_model::snapshots;
 use kraftlint_reading::budget::Budget;
 use search::UnfollowedSearch;
-use tasks::ErasingTasks;
+use tasks::TaskIndex;
 
 /// The extensions of files that contain no commands: prose, data, media, archives, web pages and Kafka's own files.
 const SKIPPED_EXTENSIONS: [&str; 51] = [
@@ -104,14 +104,14 @@ pub(super) fn search_files(
     if model.nodes.is_empty() {
         return UnfollowedOutcome::default();
     }
-    let search = UnfollowedSearch::new(reader, model, objects);
 
     // Most files of a large repository are source code that has nothing to do with Kafka. Only a changed line in them can matter.
     let (mut unrelated_code, names): (Vec<_>, Vec<_>) =
         searchable_files(reader).into_iter().partition(|name| is_unrelated_source_code(reader, name));
     unrelated_code.retain(|name| !reader.options.unchanged.contains(name));
 
-    let mut tasks = ErasingTasks::default();
+    let search = UnfollowedSearch::new(reader, model, objects, &names);
+    let mut tasks = TaskIndex::default();
     let budget = Budget::default();
     let exceeded_limit = budget.run_part(|| search.find_erasing_tasks(&names, &budget, &mut tasks)).err();
     let doubt = exceeded_limit

@@ -9,7 +9,7 @@ use super::followed::FollowedLines;
 use super::projects::CallableProjects;
 use super::statements::{self, CodeLine, Statement};
 use super::task_names::EnclosingTasks;
-use super::tasks::ErasingTasks;
+use super::tasks::TaskIndex;
 use super::variables::{LONG_VALUE_MARKER, VariableValues};
 use crate::platform::kubernetes::objects::KubernetesObjects;
 use crate::shared::prelude::*;
@@ -33,6 +33,8 @@ pub(super) struct UnfollowedSearch<'s> {
     /// The variables in env files and inventories whose values name a node's data. Any file may use them.
     global_variables: VariableValues,
     all_nodes: ConcernedNodes,
+    /// The scripts, targets and functions that change the cluster with one of Kafka's tools.
+    admin_tasks: TaskIndex,
     /// The nodes that `docker run` gives a data directory by a relative path, by the file with that command.
     relative_mounts: HashMap<&'s str, ConcernedNodes>,
 }
@@ -42,22 +44,25 @@ impl<'s> UnfollowedSearch<'s> {
         reader: &'s Reader<'s>,
         model: &'s Model,
         objects: &KubernetesObjects,
+        files: &[String],
     ) -> UnfollowedSearch<'s> {
         let data_names = DataNames::new(model);
+        let all_nodes = ConcernedNodes::new(model.nodes.iter().map(|node| node.node_ref).collect());
         UnfollowedSearch {
             reader,
             global_variables: variables_naming_data(reader, &data_names),
             data_names,
             projects: CallableProjects::new(reader, model),
             followed: FollowedLines::new(reader, model, objects),
-            all_nodes: ConcernedNodes::new(model.nodes.iter().map(|node| node.node_ref).collect()),
+            admin_tasks: admin_tasks(reader, files, &all_nodes),
+            all_nodes,
             assignments: VariableAssignments::new(reader, model),
             relative_mounts: data::nodes_with_relative_mounts(&reader.sources, model),
         }
     }
 
     /// Adds the tasks in `files` that remove the data of a node, then the tasks that call one of these, and so on.
-    pub(super) fn find_erasing_tasks(&self, files: &[String], budget: &Budget, tasks: &mut ErasingTasks) {
+    pub(super) fn find_erasing_tasks(&self, files: &[String], budget: &Budget, tasks: &mut TaskIndex) {
         let files = Vec::from_iter(files.iter().filter(|file| may_define_tasks(file)));
         let mut has_new_task = true;
         while has_new_task {
@@ -69,7 +74,7 @@ impl<'s> UnfollowedSearch<'s> {
     }
 
     /// Returns the lines in the `text` of `file` that concern a node, and that the plan does not already compare by their effect.
-    pub(super) fn relevant_lines(&self, file: &str, text: &str, tasks: &ErasingTasks) -> Vec<UnfollowedLine> {
+    pub(super) fn relevant_lines(&self, file: &str, text: &str, tasks: &TaskIndex) -> Vec<UnfollowedLine> {
         let lines = self.code_lines(file, text, tasks);
         if lines.is_empty() {
             return Vec::new();
@@ -91,7 +96,7 @@ impl<'s> UnfollowedSearch<'s> {
             let all_nodes_if = |condition: bool| condition.then_some(&self.all_nodes);
             let changes_folder = statements::changes_directory(statement.first_line);
             let reasons = [
-                (LineRelevance::RunsAdminTool, all_nodes_if(script::changes_cluster(text))),
+                (LineRelevance::RunsAdminTool, all_nodes_if(self.runs_admin_tool(file, &statement))),
                 (LineRelevance::SetsRetention, all_nodes_if(sets_retention_in_terraform(file, text))),
                 (LineRelevance::ChangesFolder, self.relative_mounts.get(file).filter(|_| changes_folder)),
                 (LineRelevance::RunsCompose, caller.affected_nodes(&statement)),
@@ -102,7 +107,7 @@ impl<'s> UnfollowedSearch<'s> {
                         .or(self.projects.nodes_pruned_by(text))
                         .or(all_nodes_if(data::edits_meta_properties(text))),
                 ),
-                (LineRelevance::CallsRemoval, tasks.nodes_erased_by_call(file, text)),
+                (LineRelevance::CallsRemoval, tasks.nodes_affected_by_call(file, text)),
                 (LineRelevance::LongValue, self.nodes_hidden_in_long_value(text)),
                 (LineRelevance::SetsVariable, variable_users),
             ];
@@ -127,8 +132,16 @@ impl<'s> UnfollowedSearch<'s> {
         relevant
     }
 
+    /// Returns `true` if `statement` changes the cluster with an admin tool: by itself, through a task, or as the head of a loop.
+    fn runs_admin_tool(&self, file: &str, statement: &Statement<'_>) -> bool {
+        let runs_tool = |text: &str| {
+            script::changes_cluster(text) || self.admin_tasks.nodes_affected_by_call(file, text).is_some()
+        };
+        runs_tool(&statement.text) || statement.loop_body().any(|inner| runs_tool(&inner.text))
+    }
+
     /// Adds the tasks in `file` that remove data, or call one of the known `tasks`. Returns `true` if one of them is new.
-    fn add_erasing_tasks(&self, file: &str, budget: &Budget, tasks: &mut ErasingTasks) -> bool {
+    fn add_erasing_tasks(&self, file: &str, budget: &Budget, tasks: &mut TaskIndex) -> bool {
         let Ok(content) = self.reader.content(file) else { return false };
         let lines = self.code_lines(file, content.as_str(), tasks);
         if !budget.spend_steps(lines.len() * STEPS_PER_LINE + content.bytes().len() / BYTES_PER_STEP) {
@@ -138,16 +151,14 @@ impl<'s> UnfollowedSearch<'s> {
 
         let mut has_new_task = false;
         let mut enclosing = EnclosingTasks::default();
-        let mut rest = lines.as_slice();
-        while let Some(statement) = Statement::first_in(rest) {
+        for statement in Statement::all_in(&lines) {
             enclosing.advance_to(statement.first_line);
             let nodes = self
                 .nodes_erased_by(&statement, &caller)
-                .or_else(|| tasks.nodes_erased_by_call(file, &statement.text));
+                .or_else(|| tasks.nodes_affected_by_call(file, &statement.text));
             if let Some(nodes) = nodes.cloned() {
                 has_new_task |= tasks.add(file, &enclosing.names(), &nodes);
             }
-            rest = rest.get(statement.line_count..).unwrap_or_default();
         }
         has_new_task
     }
@@ -178,7 +189,7 @@ impl<'s> UnfollowedSearch<'s> {
     }
 
     /// Returns the lines of code in `file`, or none if its `text` is binary or a quick scan finds nothing that concerns a node.
-    fn code_lines(&self, file: &str, text: &str, tasks: &ErasingTasks) -> Vec<CodeLine> {
+    fn code_lines(&self, file: &str, text: &str, tasks: &TaskIndex) -> Vec<CodeLine> {
         if text.contains('\0') || !self.may_concern_nodes(file, text, tasks) {
             return Vec::new();
         }
@@ -189,7 +200,7 @@ impl<'s> UnfollowedSearch<'s> {
         statements::code_lines(&code, &self.global_variables)
     }
 
-    fn may_concern_nodes(&self, file: &str, text: &str, tasks: &ErasingTasks) -> bool {
+    fn may_concern_nodes(&self, file: &str, text: &str, tasks: &TaskIndex) -> bool {
         self.relative_mounts.contains_key(file)
             || text.contains("meta.properties")
             || sets_retention_in_terraform(file, text)
@@ -198,8 +209,30 @@ impl<'s> UnfollowedSearch<'s> {
             || self.data_names.may_be_named_in(text)
             || self.assignments.may_be_set_in(text)
             || self.global_variables.are_mentioned_in(text)
+            || self.admin_tasks.may_be_called_in(text)
             || tasks.may_be_called_in(text)
     }
+}
+
+/// Returns the tasks in `files` with a statement that changes the cluster of `nodes` with one of Kafka's tools.
+fn admin_tasks(reader: &Reader<'_>, files: &[String], nodes: &ConcernedNodes) -> TaskIndex {
+    let mut tasks = TaskIndex::default();
+    for file in files.iter().filter(|file| by_name::has_commands(file)) {
+        let Ok(content) = reader.content(file) else { continue };
+        if !script::may_change_cluster(content.as_str()) {
+            continue;
+        }
+        let code = comments::blank_comments(file, content.as_str());
+        let lines = statements::code_lines(&code, &VariableValues::default());
+        let mut enclosing = EnclosingTasks::default();
+        for statement in Statement::all_in(&lines) {
+            enclosing.advance_to(statement.first_line);
+            if script::changes_cluster(&statement.text) {
+                tasks.add(file, &enclosing.names(), nodes);
+            }
+        }
+    }
+    tasks
 }
 
 /// Returns how many lines are compared for a `statement` that is relevant for this `reason`.

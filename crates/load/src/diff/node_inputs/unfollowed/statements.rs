@@ -68,6 +68,20 @@ impl<'l> Statement<'l> {
         })
     }
 
+    pub(super) fn all_in(lines: &'l [CodeLine]) -> impl Iterator<Item = Statement<'l>> {
+        std::iter::successors(Statement::first_in(lines), |previous| {
+            Statement::first_in(previous.following_lines)
+        })
+    }
+
+    /// Returns the statements that this one repeats, if it is the head of a `for` loop.
+    pub(super) fn loop_body(&self) -> impl Iterator<Item = Statement<'l>> {
+        let is_loop = self.text.trim_start_matches('@').starts_with("for ");
+        let is_in_body = |line: &&CodeLine| is_loop && (self.has_in_block(line) || line.text == "do");
+        let length = self.following_lines.iter().take_while(is_in_body).count();
+        Statement::all_in(self.following_lines.get(..length).unwrap_or_default())
+    }
+
     /// Returns the number of lines in the statement and in its block.
     ///
     /// The block consists of the following lines that are indented further. For a `cd`, it runs until the next `cd` or a smaller indent.

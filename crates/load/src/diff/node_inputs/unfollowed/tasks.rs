@@ -1,4 +1,4 @@
-//! Records the tasks that remove the data of a node, and recognises the statements that call them.
+//! Records the tasks that affect a node, and recognises the statements that call them.
 //!
 //! A task is a script, or a named part of any file, such as an npm script, a make target or a function.
 
@@ -41,16 +41,16 @@ const TASK_RUNNERS: [&str; 30] = [
     "yarn",
 ];
 
-/// The tasks that remove the data of a node, directly or by calling another task.
+/// Tasks with the same kind of effect, such as those that remove the data of a node.
 #[derive(Default)]
-pub(super) struct ErasingTasks {
+pub(super) struct TaskIndex {
     /// The tasks with each name, at most one for each file. A script is listed under its file name.
     tasks_by_name: HashMap<String, Vec<Task>>,
 }
 
 struct Task {
     file: String,
-    /// The nodes whose data the task removes.
+    /// The nodes that the task affects.
     nodes: ConcernedNodes,
 }
 
@@ -63,8 +63,8 @@ struct CallContext {
     follows_reference: bool,
 }
 
-impl ErasingTasks {
-    /// Records that the tasks with these `names` in `file` remove the data of `nodes`, as does the file itself if it is a script.
+impl TaskIndex {
+    /// Records that the tasks with these `names` in `file` affect `nodes`, as does the file itself if it is a script.
     ///
     /// The jobs of a pipeline are skipped, since no command calls them. Returns `true` if one of the tasks is new.
     pub(super) fn add(&mut self, file: &str, names: &[&str], nodes: &ConcernedNodes) -> bool {
@@ -87,7 +87,7 @@ impl ErasingTasks {
     }
 
     /// Returns the nodes of the first task that a `statement` in `file` calls.
-    pub(super) fn nodes_erased_by_call(&self, file: &str, statement: &str) -> Option<&ConcernedNodes> {
+    pub(super) fn nodes_affected_by_call(&self, file: &str, statement: &str) -> Option<&ConcernedNodes> {
         if !self.may_be_called_in(statement) || statement.starts_with(".PHONY") {
             return None;
         }
