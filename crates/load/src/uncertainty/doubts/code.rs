@@ -147,9 +147,7 @@ fn unread_create_options(search: &NameSearch<'_>) -> Vec<Span> {
 fn find_proxied_ports(collector: &mut DoubtCollector<'_>) {
     let reader = collector.reader;
     for file in reader.sources.ids() {
-        if !ends_with_any(reader.sources.name(file), &by_name::PROXY_EXTENSIONS)
-            || only_forwards_http(reader, file)
-        {
+        if !ends_with_any(reader.sources.name(file), &by_name::PROXY_EXTENSIONS) {
             continue;
         }
         for directive in reader.code(file).slice().split(b'\n').flat_map(|line| line.split(b';')) {
@@ -159,14 +157,6 @@ fn find_proxied_ports(collector: &mut DoubtCollector<'_>) {
             }
         }
     }
-}
-
-/// Returns `true` for the file of a web proxy, which cannot carry Kafka's protocol.
-fn only_forwards_http(reader: &Reader<'_>, file: FileId) -> bool {
-    let code = reader.code(file);
-    let has_word =
-        |word: &str| code.as_str().split(|c: char| !c.is_alphanumeric()).any(|found| found == word);
-    reader.code_contains(file, &["mode http", "proxy_pass http"]) && !has_word("tcp") && !has_word("stream")
 }
 
 /// Returns the port in a directive such as `proxy_pass localhost:9092`, if the host is a loopback address.

@@ -6,19 +6,11 @@ use kraftlint_knowledge::kafka::cluster_id::{IdSource, IdValue, NodeClusterId};
 
 pub(super) fn find(collector: &mut DoubtCollector<'_>) {
     let (sources, model) = (&collector.reader.sources, collector.model);
-    let lone_clusters =
-        collector.clusters.iter().filter(|cluster| cluster.is_complete && cluster.nodes.len() == 1);
-    let lone_nodes = HashSet::from_iter(lone_clusters.flat_map(|cluster| &cluster.nodes));
-
     for node in &model.nodes {
         if let Some(place) = second_id_on_host(node).or_else(|| second_id_in_container(node)) {
             collector.add_to_node(node, DoubtCause::Edit.may_set("cluster.id", place));
         }
 
-        // A single container has no other id to agree with.
-        if lone_nodes.contains(&node.node_ref) && model.instance_count(node) == Some(1) {
-            continue;
-        }
         let Some(process) = model.process_of(node) else { continue };
         let mut ids = node.cluster_ids.iter().filter(|id| id.source == IdSource::Variable);
         if let Some(id) = ids.find(|id| is_computed(sources, process, id)) {

@@ -16,20 +16,14 @@ use kraftlint_model::{EndpointKind, Networking};
 
 /// Reports the host ports that several services of one deployment, such as a Compose project, use.
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
-    let has_node = cx.processes().any(|(container, _)| cx.model.node_of(container).is_some());
-    // A known program, such as a collector of traces, may also be used without Kafka.
-    let uses_kafka = |container: ProcessRef| {
-        cx.model.neighbour_of(container).is_some()
-            && (has_node || cx.model.clients.iter().any(|client| client.process == Some(container)))
-    };
-
     let mut ports = HostPorts::default();
     for (container, process) in cx.processes() {
         if may_never_run(process) {
             continue;
         }
         let node = cx.model.node_of(container);
-        let is_kafka_related = node.is_some() || (!cx.deployment.is_fragment && uses_kafka(container));
+        let is_kafka_related =
+            node.is_some() || (cx.model.neighbour_of(container).is_some() && !cx.deployment.is_fragment);
         let owner = Owner { node, process: Some(process), name: process.name.as_str(), is_kafka_related };
         match (process.networking(), node) {
             (Networking::Own | Networking::Flat | Networking::Bridge(_), _) => {

@@ -26,12 +26,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut reported_spans = spans_reported_as_missing_files(cx, &relevant_deployments);
     nodes::check_nodes(cx, &mut reported_spans, out);
 
-    let unrelated = env_files_of_unrelated_services(cx.model);
     for (deployment_ref, deployment) in cx.model.deployments.entries() {
         for problem in &deployment.problems {
-            if matches!(problem, ComposeProblem::UnreadInput(gap) if unrelated.contains(&gap.span)) {
-                continue;
-            }
             if relevant_deployments.contains(&deployment_ref) || may_hide_node(problem, deployment) {
                 out.extend(deployment_gap_finding(problem, &reported_spans));
             }
@@ -53,22 +49,6 @@ pub(crate) fn skipped_checks_finding(span: Span, message: String, kind: GapKind)
 fn deployments_with_unconfirmed_nodes(cx: &WholeRun<'_>) -> HashSet<DeploymentRef> {
     let nodes = cx.model.nodes.iter().filter(|node| !node.is_completed_by_snapshot);
     nodes.filter_map(|node| node.process).map(|process| process.deployment).collect()
-}
-
-/// Returns the references to unread env files that no node, client or other program of Kafka uses.
-fn env_files_of_unrelated_services(model: &Model) -> HashSet<Span> {
-    let unread_file = |process: &Process| {
-        process.environment_gap.as_ref().filter(|gap| gap.only_hides_variables()).map(|gap| gap.span)
-    };
-    let mut spans = HashSet::from_iter(model.processes().filter_map(|(_, process)| unread_file(process)));
-
-    let nodes = model.nodes.iter().filter_map(|node| node.process);
-    let clients = model.clients.iter().filter_map(|client| client.process);
-    let neighbours = model.neighbours.iter().filter_map(|neighbour| neighbour.process);
-    for span in nodes.chain(clients).chain(neighbours).filter_map(|at| unread_file(model.process(at)?)) {
-        spans.remove(&span);
-    }
-    spans
 }
 
 /// Returns the references to missing files in `deployments` that need no KL903, because KL009 reports them. KL009 may
